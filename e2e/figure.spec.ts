@@ -43,4 +43,7 @@ test('Share saves the README’s figure, and the slides and the handout have bot
   await expect(page.locator('.handout section > svg').last()).toContainText(
     /Duplicate filter: off.*Duplicate filter: on disk/,
   )
+  // The page's style sheet must not darken the words on a dark box.
+  const execute = page.locator('.handout text', { hasText: /^execute$/ }).first()
+  await expect(execute).toHaveCSS('fill', 'rgb(255, 255, 255)')
 })

@@ -141,7 +141,7 @@ function Step({
         {answersStep === null ? <Panel state={state} /> : null}
       </div>
       {figure ? (
-        figureSvg(figure)
+        figureSvg(figure, 'self-styled')
       ) : answersStep === null ? (
         <Picture state={state} />
       ) : (

@@ -17,10 +17,14 @@ const panelElement = ({ x, y, scale, sketch }: Panel, key: number): ReactElement
   </g>
 )
 
-export const figureSvg = ({ title, width, height, panels }: Figure): ReactElement => (
+export const figureSvg = (
+  { title, width, height, panels }: Figure,
+  className?: string,
+): ReactElement => (
   <svg
     xmlns="http://www.w3.org/2000/svg"
     role="img"
+    className={className}
     width={width}
     height={height}
     viewBox={`0 0 ${width} ${height}`}

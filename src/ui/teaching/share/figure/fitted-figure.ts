@@ -7,6 +7,7 @@ import { TITLE } from '../../../drawing/picture/panels.ts'
 import { type Panel, type Size, sceneOf } from '../../../drawing/picture/scene.ts'
 import { Sketch } from '../../../drawing/picture/sketch.ts'
 import { lackedHeight } from '../../../drawing/picture/whole-figure.ts'
+import { withMachines } from './with-machines.ts'
 
 export interface Figure extends Size {
   readonly title: string
@@ -14,8 +15,8 @@ export interface Figure extends Size {
 }
 
 const HEADING = 44
+const TITLE_WIDTH = 900
 const LANE_HEIGHT = 80
-const MACHINES_HEIGHT = 260
 const WIDTHS = [760, 900, 1080, 1300, 1560, 1900, 2400, 3000, 4000, 6000, 9000]
 /** On a slide, a wider Diagram would have smaller type than one of two rows. */
 const WIDEST_ROW = 1900
@@ -33,27 +34,26 @@ function heightOf(runs: readonly PictureRun[]): number {
     2,
     ...panels.map(({ sketch }) => sketch.lanes.length || sketch.rows.length),
   )
-  return sum(
-    runs.map(
-      ({ title, step }) =>
-        (title ? TITLE : 0) +
-        (step?.show?.cards ? MACHINES_HEIGHT : 0) +
-        DIAGRAM_CHROME +
-        lanes * LANE_HEIGHT,
-    ),
-  )
+  return sum(runs.map(({ title }) => (title ? TITLE : 0) + DIAGRAM_CHROME + lanes * LANE_HEIGHT))
 }
 
 function withHeading(title: string, { width, height }: Size, panels: readonly Panel[]): Figure {
   if (!title) return { title, width, height, panels }
-  const sketch = new Sketch(width, HEADING)
-  sketch.text([12, HEADING / 2], title, { size: 22, bold: true, room: width - 24 })
-  const heading = { name: '', comparedRun: 1, x: 0, y: 0, scale: 1, sketch } as const
-  const below = panels.map((panel) => ({ ...panel, y: panel.y + HEADING }))
-  return { title, width, height: height + HEADING, panels: [heading, ...below] }
+  // A wide figure is shown smaller, so its title grows.
+  const scale = Math.max(1, width / TITLE_WIDTH)
+  const added = Math.ceil(HEADING * scale)
+  const sketch = new Sketch(width / scale, HEADING)
+  sketch.text([12, HEADING / 2], title, { size: 22, bold: true, room: sketch.width - 24 })
+  const heading = { name: '', comparedRun: 1, x: 0, y: 0, scale, sketch } as const
+  const below = panels.map((panel) => ({ ...panel, y: panel.y + added }))
+  return { title, width, height: height + added, panels: [heading, ...below] }
 }
 
-export function fittedFigure(title: string, runs: readonly PictureRun[]): Figure {
+export function fittedFigure(
+  title: string,
+  runs: readonly PictureRun[],
+  hasMachines: boolean,
+): Figure {
   const height = heightOf(runs)
   let [width, panels] = [0, [] as Panel[]]
   for (width of WIDTHS) {
@@ -63,5 +63,8 @@ export function fittedFigure(title: string, runs: readonly PictureRun[]): Figure
   }
   const extra = Math.ceil(lackedHeight(panels))
   const size = { width, height: height + extra, extra }
-  return withHeading(title, size, extra > 0 ? sceneOf(runs, undefined, size) : panels)
+  const charts = extra > 0 ? sceneOf(runs, undefined, size) : panels
+  return hasMachines
+    ? withHeading(title, ...withMachines(runs, size, charts))
+    : withHeading(title, size, charts)
 }

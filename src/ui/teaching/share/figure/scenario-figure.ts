@@ -36,13 +36,13 @@ function pictureOf(
   { run, cursor, resolved }: FigureRun,
   i: number,
 ): PictureRun {
-  const { document, text, runs, hasMachines } = source
+  const { document, text, runs } = source
   const other = runs.find((each) => each.run !== run)?.run
   const title =
     other && describeValues(document, differingValues(document, run.inputs, other.inputs))
   const step = runsShell(document) ? { to: cursor } : sandboxStep(document, run, cursor)
   const figures = step.figures?.includes('sequence') ? ['sequence'] : step.figures
-  const show = { ...step.show, cards: hasMachines, isSaved: true }
+  const show = { ...step.show, cards: false, isSaved: true }
   const plain: PictureRun = {
     model: run.model,
     cursor,
@@ -55,10 +55,11 @@ function pictureOf(
 }
 
 export async function scenarioFigure(source: FigureSource): Promise<Figure> {
-  const { title, runs } = source
+  const { title, runs, hasMachines } = source
   if (runs.some(({ run }) => run.model.setup.networks)) await loadGraphLayout()
   return fittedFigure(
     title,
     runs.map((run, i) => pictureOf(source, run, i)),
+    hasMachines,
   )
 }
