@@ -39,6 +39,16 @@ test.each(['lost-reply', 'missed-multicast'])(
   },
 )
 
+test.each([
+  ['clock-synchronization', 'C1 synchronize 0 10 10'],
+  ['snapshots', 'B1 transfer B2 10'],
+  ['consistent-hashing', 'N1 lookup 54'],
+])('the figure of %s, which has no Diagram, has the shape of a slide', async (system, line) => {
+  const { out } = await draw(`system ${system}\n${line}`)
+  const [width, height] = /viewBox="0 0 (\S+) (\S+)"/.exec(out).slice(1)
+  expect(width / height).toBeLessThan(2)
+})
+
 test('a title stays text, and holds no character that XML forbids', async () => {
   const { out } = await draw(`title <b>A</b> & \uffff"B"\n${LOST}`)
   expect(wordsOf(out)).toContain('&lt;b&gt;A&lt;/b&gt; &amp;  &quot;B&quot;')

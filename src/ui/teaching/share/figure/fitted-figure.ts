@@ -4,7 +4,7 @@ import { sum } from '../../../../base/arithmetic.ts'
 import { DIAGRAM_CHROME } from '../../../drawing/picture/machines-room.ts'
 import type { PictureRun } from '../../../drawing/picture/moment.ts'
 import { TITLE } from '../../../drawing/picture/panels.ts'
-import { type Panel, type Size, sceneOf } from '../../../drawing/picture/scene.ts'
+import { type Panel, type PictureSize, type Size, sceneOf } from '../../../drawing/picture/scene.ts'
 import { Sketch } from '../../../drawing/picture/sketch.ts'
 import { lackedHeight } from '../../../drawing/picture/whole-figure.ts'
 import { withMachines } from './with-machines.ts'
@@ -22,6 +22,9 @@ const WIDTHS = [760, 900, 1080, 1300, 1560, 1900, 2400, 3000, 4000, 6000, 9000]
 const WIDEST_ROW = 1900
 /** Every lane has room in a picture of this size. */
 const TRIAL = { width: 1300, height: 900 }
+
+/** Some Sandboxes draw a figure such as a ring in place of lanes. It does not grow with the run. */
+const WITHOUT_LANES = { width: 900, height: 560 }
 
 const isWhole = ({ sketch }: Panel): boolean =>
   !sketch.isPartial &&
@@ -49,11 +52,9 @@ function withHeading(title: string, { width, height }: Size, panels: readonly Pa
   return { title, width, height: height + added, panels: [heading, ...below] }
 }
 
-export function fittedFigure(
-  title: string,
-  runs: readonly PictureRun[],
-  hasMachines: boolean,
-): Figure {
+function fittedSize(runs: readonly PictureRun[]): PictureSize {
+  if (runs.some(({ chart, step }) => !chart && !step?.figures?.includes('sequence')))
+    return { ...WITHOUT_LANES, height: runs.length * WITHOUT_LANES.height }
   const height = heightOf(runs)
   let [width, panels] = [0, [] as Panel[]]
   for (width of WIDTHS) {
@@ -62,8 +63,16 @@ export function fittedFigure(
     if (panels.every(isWhole) && (!wraps || width >= WIDEST_ROW)) break
   }
   const extra = Math.ceil(lackedHeight(panels))
-  const size = { width, height: height + extra, extra }
-  const charts = extra > 0 ? sceneOf(runs, undefined, size) : panels
+  return { width, height: height + extra, extra }
+}
+
+export function fittedFigure(
+  title: string,
+  runs: readonly PictureRun[],
+  hasMachines: boolean,
+): Figure {
+  const size = fittedSize(runs)
+  const charts = sceneOf(runs, undefined, size)
   return hasMachines
     ? withHeading(title, ...withMachines(runs, size, charts))
     : withHeading(title, size, charts)
