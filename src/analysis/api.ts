@@ -64,7 +64,7 @@ export {
   type Tone,
 } from './lesson/figure.ts'
 export { declareGroupOf, foundingsOf, PARTITIONS, sideAt } from './lesson/kernel-groups.ts'
-export { labelOf, type MessageFields } from './lesson/message-fields.ts'
+export { labelOf, type MessageFields, parseLabel } from './lesson/message-fields.ts'
 export { messageLabelsOf } from './lesson/message-labels.ts'
 export type { LessonModel } from './lesson/model.ts'
 export { OpenOperations } from './lesson/open-operations.ts'

@@ -11,15 +11,16 @@ import { processStatus } from './chips.ts'
 import type { Lesson, LessonRecord, MessageStyle, Packet } from './description.ts'
 import { type Draft, type DraftItem, messageOf, styleOf } from './draft.ts'
 import { foundingsOf } from './kernel-groups.ts'
+import { parseLabel } from './message-fields.ts'
 import type { Partition } from './model.ts'
 import { addSharedReasons, markHousekeeping } from './reasons/index.ts'
 import { indexesOf } from './records.ts'
 import { pushTo } from './sorted.ts'
 
 function defaultStyle({ type, code, text, program }: Packet): MessageStyle {
-  if (type !== 'SEND' && type !== 'REPLY') return { label: type }
-  if (program === 'script' && text) return { label: text }
-  return { label: code === '' || code === 'message' ? type : code.toUpperCase() }
+  if (type !== 'SEND' && type !== 'REPLY') return { name: type }
+  if (program === 'script' && text) return parseLabel(text)
+  return { name: code === '' || code === 'message' ? type : code.toUpperCase() }
 }
 
 type Drawn = readonly [Packet, MessageStyle]

@@ -83,8 +83,8 @@ export interface Arrival<Place> {
   readonly process?: EntityId
 }
 
-export interface MessageStyle extends Partial<MessageFields> {
-  /** By default it is derived from the fields. */
+export interface MessageStyle extends MessageFields {
+  /** It replaces the label that is derived from the fields. */
   readonly label?: string
   readonly tone?: Tone
   /** Where a packet ends, if a gateway carries it on. */

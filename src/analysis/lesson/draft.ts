@@ -30,7 +30,7 @@ const CHIPS_KEPT = 12
 
 type Placed<T> = T & { readonly where: Where }
 
-export interface DraftItem extends SummaryStyle {
+export interface DraftItem extends Partial<SummaryStyle> {
   readonly type: Item['type']
   readonly label: string
   readonly at: RecordIndex
@@ -78,7 +78,7 @@ const indexOf = (when: When): RecordIndex => (typeof when === 'number' ? when : 
 /** A text alone is the message's name. */
 export function styleOf(given: string | MessageStyle): MessageStyle & { readonly label: string } {
   const style = typeof given === 'string' ? { name: given } : given
-  return { ...style, label: style.label ?? labelOf({ name: '', ...style }) }
+  return { ...style, label: style.label ?? labelOf(style) }
 }
 
 export const messageOf = (

@@ -2,6 +2,7 @@
 
 import { countWhile } from '../../base/search.ts'
 import { NONE } from '../../simulation/trace/record.ts'
+import { nameOf } from './message-fields.ts'
 import type { Cycle, Item } from './model.ts'
 
 export interface Folding {
@@ -32,7 +33,6 @@ function signature(item: Item, { barriers, spans, keyOf }: Folding): string {
   ].join()
 }
 
-const nameOf = ({ label }: Item): string => label.split('(')[0] ?? ''
 const isTo = (item: Item, { node }: Item): boolean => item.arrivals.some(({ to }) => to === node)
 
 /** A posted message has no request. It answers the next one in the other direction if that kind was sent first. */

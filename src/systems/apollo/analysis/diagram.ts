@@ -21,12 +21,13 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ program, code, request, isReply, value }) => {
     if (program !== 'object-mapper' || !code) return undefined
     if (request === 'unlock object') return isReply ? null : 'UNLOCK'
-    if (code === 'page in') return `PAGE IN #${value}`
-    if (code === 'page out') return `PAGE OUT (v${Math.floor(value / PAGES_MAX)})`
-    if (code === 'try again') return { label: 'IN USE', tone: 'timer' }
-    if (code === 'clash') return { label: 'CLASH', tone: 'loss' }
+    if (code === 'page in') return { name: 'PAGE IN', value: `#${value}` }
+    if (code === 'page out')
+      return { name: 'PAGE OUT', note: ` (v${Math.floor(value / PAGES_MAX)})` }
+    if (code === 'try again') return { name: 'IN USE', tone: 'timer' }
+    if (code === 'clash') return { name: 'CLASH', tone: 'loss' }
     if (code !== 'ok') return undefined
-    return request === 'map' ? REPLIES.map : `${REPLIES[request]} v${value}`
+    return request === 'map' ? REPLIES.map : { name: REPLIES[request] ?? 'OK', version: value }
   })
   for (const record of lesson.records('diskOpen'))
     lesson.mark(record, record.host, record.access === 'write' ? 'disk write' : 'disk read')

@@ -8,7 +8,7 @@ import type {
   MessageStyle,
   Packet,
 } from '../../../analysis/api.ts'
-import { hostName, isDeclared, pushTo } from '../../../analysis/api.ts'
+import { hostName, isDeclared, labelOf, pushTo } from '../../../analysis/api.ts'
 import { describeWork } from './multicast-work.ts'
 import { addOrderFigures, toneOfUpdate } from './order-figures.ts'
 import { describeStageState } from './stage-state.ts'
@@ -36,29 +36,30 @@ function styleOf(
   text: string,
 ): MessageStyle | string {
   const number = `#${field('data', NUMBER_WORD)}`
-  if (type === 'TENTATIVE') return `${type} ${number} ${text}`
+  const numbered = `${number} ${text}`.trim()
+  if (type === 'TENTATIVE') return { name: type, value: numbered }
   if (type === 'RESULT') return 'NEW VIEW'
   if (type === 'CONFIRM') return type
   if (type === 'TOKEN-ACK')
     return field('data', MESSAGE_WORD) === 0
-      ? { label: `TOKEN ${number}`, train: 'TOKEN' }
-      : { label: `ACK ${number} ${text}`, tone: 'reply' }
+      ? { name: 'TOKEN', value: number, train: 'TOKEN' }
+      : { name: 'ACK', value: numbered, tone: 'reply' }
   if (type === 'RETRANS' || type === 'LETTER-NACK')
-    return { label: `NACK ${number}`, tone: 'request' }
+    return { name: 'NACK', value: number, tone: 'request' }
   // The two updates keep the colours that they have in the table of values.
   if (/^[AB]/.test(text) && (type === 'REQUEST' || type === 'ORDERED'))
     return {
-      label: type === 'REQUEST' ? `${type} ${text}` : `DATA ${number} ${text}`,
+      ...(type === 'REQUEST' ? { name: type, value: text } : { name: 'DATA', value: numbered }),
       tone: toneOfUpdate(text),
     }
   // Each repair answers a NACK of its own, so two of them are no fan.
   if (type === 'ORDERED' || type === 'REPAIR')
-    return { label: `DATA ${number} ${text}`.trim(), isReply: type === 'REPAIR' }
+    return { name: 'DATA', value: numbered, isReply: type === 'REPAIR' }
   if (program === 'token-site' && type === 'BROADCAST' && isRetransmission)
-    return { label: `retry ${text}`, dashed: true }
-  if (type === 'UNORDERED') return { label: `DATA ${text}`, tone: toneOfUpdate(text) }
-  if (type === 'BROADCAST') return `DATA ${text}`
-  if (['VOTE', 'JOIN', 'STATUS'].includes(type)) return { label: type, tone: 'reply' }
+    return { name: 'retry', value: text, dashed: true }
+  if (type === 'UNORDERED') return { name: 'DATA', value: text, tone: toneOfUpdate(text) }
+  if (type === 'BROADCAST') return { name: 'DATA', value: text }
+  if (['VOTE', 'JOIN', 'STATUS'].includes(type)) return { name: type, tone: 'reply' }
   return ['ACCEPT', 'ACK'].includes(type) ? `${type} ${number}` : `${type} ${text}`.trim()
 }
 
@@ -95,9 +96,9 @@ function nameMessages(lesson: Lesson): void {
     const [, , suspect] = silences.find(([first, end]) => first <= sent && sent < end) ?? []
     if (HOUSEKEEPING.includes(type) && suspect === undefined) return null
     const named = styleOf(packet, texts.get(exchange) ?? '')
-    const style = typeof named === 'string' ? { label: named } : named
+    const style = typeof named === 'string' ? { name: named } : named
     // Packets of one type and exchange can carry different numbers, and then neither repeats the other.
-    const key = `${from} ${exchange} ${style.label}`
+    const key = `${from} ${exchange} ${labelOf(style)}`
     if (!firstSent.has(key)) firstSent.set(key, sent)
     const isProbe = type === 'SYNC' && packet.isMulticast && suspect !== undefined
     const missed = isProbe ? { missed: missedBy(lesson, suspect, packet) } : {}

@@ -7,6 +7,7 @@ import type {
   EntityId,
   Lesson,
   LessonRecord,
+  MessageFields,
 } from '../../../analysis/api.ts'
 import { pushTo } from '../../../analysis/api.ts'
 import { FIRST_BLOCKS } from '../records.ts'
@@ -90,7 +91,7 @@ function nameMessages(lesson: Lesson, label: VersionLabel): void {
     const version = label(value)
     const part = hasDirectory ? '' : ` #${Number.parseInt(text, 10) + 1}`
     if (isReply) {
-      if (code !== 'ok') return { label: refusalOf(text), tone: 'loss' }
+      if (code !== 'ok') return { name: refusalOf(text), tone: 'loss' }
       const labels: ByCode<string> = {
         'look up name': version,
         'read part': hasDirectory ? 'DATA' : partOf(arrivals),
@@ -102,15 +103,16 @@ function nameMessages(lesson: Lesson, label: VersionLabel): void {
       }
       return labels[request] ?? null
     }
-    const labels: ByCode<string> = {
+    const about = (name: string, its = ''): MessageFields => ({ name, value: version + its })
+    const labels: ByCode<string | MessageFields> = {
       'create version': 'CREATE',
-      'write part': program === 'store-copier' ? `COPY ${version}` : `WRITE ${version}${part}`,
-      'commit version': `COMMIT ${version}`,
-      'read part': `READ ${version}${part}`,
+      'write part': program === 'store-copier' ? about('COPY') : about('WRITE', part),
+      'commit version': about('COMMIT'),
+      'read part': about('READ', part),
       validate: 'VALIDATE',
-      'destroy version': `DELETE ${version}`,
+      'destroy version': about('DELETE'),
       'look up name': 'LOOKUP',
-      link: `LINK ${version}`,
+      link: about('LINK'),
       'swap names': swapOf(from, sent),
       intention: 'INTENTION',
       'join partner': 'JOIN',

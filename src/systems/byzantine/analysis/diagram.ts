@@ -44,7 +44,11 @@ export function describeLesson(lesson: Lesson): void {
       packet.field('data', 2 + i),
     )
     const signatures = isSigned ? `, signed G${signers.join(', G')}` : ''
-    return { label: order.toUpperCase() + signatures, tone: TONES[order] }
+    return {
+      name: order.toUpperCase(),
+      note: signatures,
+      tone: TONES[order],
+    }
   })
   const generals = lesson.records('generalStarted')
   const lieutenants = generals.filter(({ general }) => general > 1)

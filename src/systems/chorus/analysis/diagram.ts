@@ -1,4 +1,4 @@
-import type { ByCode } from '../../../analysis/api.ts'
+import type { ByCode, MessageFields } from '../../../analysis/api.ts'
 import {
   type Chip,
   callsOf,
@@ -139,13 +139,17 @@ function nameMessages(lesson: Lesson, name: string): void {
   lesson.nameMessages(({ type, code, request, value, exchange, isRetransmission }) => {
     // A search that nobody answers is drawn once.
     if (code === 'locate port' && isRetransmission && !answered.has(exchange)) return null
-    if (type === 'PORT-RESULT') return { label: 'RESULT', tone: 'reply' }
-    if (code === 'port not here') return { label: 'NOT HERE', tone: 'loss' }
+    if (type === 'PORT-RESULT') return { name: 'RESULT', tone: 'reply' }
+    if (code === 'port not here') return { name: 'NOT HERE', tone: 'loss' }
     if (type === 'REPLY') return request === 'locate port' ? 'HERE' : null
-    const labels: ByCode<string> = {
-      'locate port': `LOCATE ${name}${site}`,
+    const labels: ByCode<string | MessageFields> = {
+      'locate port': { name: 'LOCATE', subject: name + site },
       'port message': `m${value}`,
-      'install port': value > 0 ? `MIGRATE P + ${value} queued` : 'MIGRATE P',
+      'install port': {
+        name: 'MIGRATE',
+        subject: 'P',
+        note: value > 0 ? ` + ${value} queued` : '',
+      },
     }
     return labels[code]
   })

@@ -127,15 +127,15 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ type, field, program, sent }) => {
     const tone = type === 'RESET' ? 'loss' : program === 'link-writer' ? 'request' : 'reply'
     const train = program === 'link-writer' ? 'DATA' : 'REPLY'
-    if (type === 'DATA') return { label: `${train} #${field('sequence')}`, tone, train }
+    if (type === 'DATA') return { name: train, value: `#${field('sequence')}`, tone, train }
     if (['OPEN', 'ACCEPT', 'CLOSE'].includes(type))
-      return { label: type, tone: 'timer', isReply: tone === 'reply' }
+      return { name: type, tone: 'timer', isReply: tone === 'reply' }
     const update = updates.get(sent)
-    if (update) return { label: update, tone: 'group', dashed: false }
+    if (update) return { name: update, tone: 'group', dashed: false }
     // An ACK carries no data in either direction, so it has the colour of the other control packets.
     if (type === 'ACK')
-      return { label: type, tone: 'timer', isReply: tone === 'reply', dashed: false }
-    return { label: type, tone }
+      return { name: type, tone: 'timer', isReply: tone === 'reply', dashed: false }
+    return { name: type, tone }
   })
   const isCircuit = lesson.records('linkCreated')[0]?.service === 'circuit'
   for (const record of lesson.records('linkState')) {

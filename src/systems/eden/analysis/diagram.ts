@@ -1,4 +1,4 @@
-import type { ByCode, EntityId, Lesson } from '../../../analysis/api.ts'
+import type { ByCode, EntityId, Lesson, MessageFields } from '../../../analysis/api.ts'
 import { describeWork } from './mailbox-work.ts'
 import { describeObject, messagesIn } from './object.ts'
 
@@ -27,17 +27,18 @@ export function describeLesson(lesson: Lesson): void {
         return null
       if (type === 'QUERY') return 'PROBE'
       if (code === 'ok' && request === 'claim object') return 'STATE'
-      if (code === 'ok') return request === 'count mail' ? `COUNT = ${value}` : 'OK'
-      if (code === 'failed') return { label: 'FAILED', tone: 'loss' }
+      if (code === 'ok')
+        return request === 'count mail' ? { name: 'COUNT', value: `= ${value}` } : 'OK'
+      if (code === 'failed') return { name: 'FAILED', tone: 'loss' }
       // With equal labels, a retry at another node would be drawn as one multicast.
       const node = arrivals[0] && trace.nameOf(arrivals[0].to).replace(/\..*/, '')
-      const labels: ByCode<string> = {
-        'deliver mail': `DELIVER m${value}`,
-        'count mail': node ? `READ at ${node}` : 'READ',
+      const labels: ByCode<string | MessageFields> = {
+        'deliver mail': { name: 'DELIVER', value: `m${value}` },
+        'count mail': { name: 'READ', note: node ? ` at ${node}` : '' },
         'move object': 'MOVE',
         'claim object': value > 0 ? 'TAKE OVER' : 'CLAIM',
         'checkpoint object': 'CHECKPOINT',
-        'object elsewhere': `AT ${hosts[Number(text) - 1] ?? 'none'}`,
+        'object elsewhere': { name: 'AT', value: hosts[Number(text) - 1] ?? 'none' },
       }
       return labels[code]
     },

@@ -154,12 +154,16 @@ function nameMessages(lesson: Lesson): void {
   lesson.nameMessages(({ program, request, type, value, exchange }) => {
     if (program === 'run-poller') {
       if (!drawnPolls.has(exchange)) return null
-      return type === 'SEND' ? 'POLL' : type === 'REPLY' ? `LOAD ${value}` : undefined
+      return type === 'SEND'
+        ? 'POLL'
+        : type === 'REPLY'
+          ? { name: 'LOAD', value: `${value}` }
+          : undefined
     }
     if (request !== 'which host') return undefined
     if (type === 'SEND') return 'WHICH HOST?'
     if (type !== 'REPLY') return null
-    return value === 0 ? 'NO HOST' : `USE ${hostOfPid.get(value) ?? 'HOST'}`
+    return value === 0 ? 'NO HOST' : { name: 'USE', value: hostOfPid.get(value) ?? 'HOST' }
   })
 }
 

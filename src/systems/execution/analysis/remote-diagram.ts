@@ -26,7 +26,7 @@ function nameMessages(lesson: Lesson, ownerOf: (file: number) => string): void {
     if (program === 'execution-manager') return null
     if (request === 'resolve name')
       return type === 'SEND'
-        ? `LOOKUP ${FILES[value]}`
+        ? { name: 'LOOKUP', subject: FILES[value] }
         : type === 'REPLY'
           ? `${ownerOf(value)}’s ${FILES[value % 10]}`
           : null
@@ -40,7 +40,8 @@ function nameMessages(lesson: Lesson, ownerOf: (file: number) => string): void {
         ? null
         : labels[0]
     if (type !== 'REPLY') return type === 'DATA' ? 'CODE' : null
-    if (code === 'ok') return request === 'read a line' ? `${labels[1]}(${value})` : labels[1]
+    if (code === 'ok')
+      return request === 'read a line' && labels[1] ? { name: labels[1], note: `(${value})` } : labels[1]
     return request === 'read a line' && code === 'refused'
       ? 'EOF'
       : code === 'killed'

@@ -144,9 +144,9 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ request, type, code, from }) => {
     if (type !== 'SEND' && type !== 'REPLY') return undefined
     if (request === 'host query')
-      return type === 'SEND' ? 'QUERY' : `OFFER ${hostName(lesson.trace, from)}`
+      return type === 'SEND' ? 'QUERY' : { name: 'OFFER', value: hostName(lesson.trace, from) }
     if (request !== 'start a program') return undefined
     if (type === 'SEND') return 'START'
-    return code === 'ok' ? 'STARTED' : { label: 'REFUSED', tone: 'loss' }
+    return code === 'ok' ? 'STARTED' : { name: 'REFUSED', tone: 'loss' }
   })
 }

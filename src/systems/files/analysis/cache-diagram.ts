@@ -1,6 +1,6 @@
 /** Client caches in the Lesson view. The cards follow file 0, the shared file. */
 
-import type { ByCode, EntityId, Lesson, Packet } from '../../../analysis/api.ts'
+import type { ByCode, EntityId, Lesson, MessageFields, Packet } from '../../../analysis/api.ts'
 import { describeCacheStage } from './cache-stage.ts'
 import { argsOf, versionNamer } from './cache-users.ts'
 import { describeWork } from './cache-work.ts'
@@ -14,14 +14,18 @@ const REQUESTS: ByCode<string> = {
   'server restarted': 'RESTARTED',
 }
 
-function nameOf(packet: Packet): string | null | undefined {
+function nameOf(packet: Packet): string | MessageFields | null | undefined {
   const name = REQUESTS[packet.request]
   if (!name) return undefined
   if (isTransferDetail(packet)) return null
   const [file, version] = [packet.value >> 16, packet.value & 0xffff]
-  if (!packet.isReply) return file === 0 ? name : `${name} file ${file}`
+  if (!packet.isReply) return file === 0 ? name : { name, subject: `file ${file}` }
   if (packet.code !== 'ok') return 'ERROR'
-  return name === 'FETCH' ? `DATA v${version}` : name === 'VALIDATE' ? `LATEST v${version}` : 'ACK'
+  return name === 'FETCH'
+    ? { name: 'DATA', version }
+    : name === 'VALIDATE'
+      ? { name: 'LATEST', version }
+      : 'ACK'
 }
 
 function describeTables(lesson: Lesson): void {

@@ -183,7 +183,7 @@ export function describeLesson(lesson: Lesson): void {
     const isRead = packet.request === 'read page'
     const block = packet.program === 'file-worker' ? uses.get(packet.exchange)?.block : undefined
     if (isRead && !packet.isReply && block !== undefined)
-      return { label: `READ(block ${block})`, train: 'READ' }
+      return { name: 'READ', note: `(block ${block})`, train: 'READ' }
     if (!packet.isReply) return isRead ? 'READ' : 'WRITE'
     return packet.code !== 'ok' ? 'ERROR' : isRead ? 'DATA' : 'ACK'
   })

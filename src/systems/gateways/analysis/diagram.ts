@@ -40,14 +40,14 @@ function styleOf(
   if (trace.localName(packet.exchange).startsWith('link')) {
     if (type === 'ACK' && (!hasFile || program === 'gateway-agent')) return null
     if (type === 'ACK' && isNumbered)
-      return { label: `ACK ${packet.field('expected') - 1}`, tone: 'muted', dashed: false }
+      return { name: 'ACK', value: `${packet.field('expected') - 1}`, tone: 'muted', dashed: false }
     if (type !== 'DATA')
-      return { label: type, tone: type === 'RESET' ? 'loss' : 'muted', dashed: false }
+      return { name: type, tone: type === 'RESET' ? 'loss' : 'muted', dashed: false }
     return program === 'gateway-proxy'
       ? 'CALL'
       : hasFile
-        ? { label: isNumbered ? `DATA ${packet.field('sequence')}` : type, tone: 'group' }
-        : { label: 'RESULT', tone: 'reply' }
+        ? { name: type, value: isNumbered ? `${packet.field('sequence')}` : '', tone: 'group' }
+        : { name: 'RESULT', tone: 'reply' }
   }
   // A waiting client repeats its request as a probe.
   if (type === 'SEND')
@@ -55,9 +55,9 @@ function styleOf(
       ? null
       : 'REQUEST'
   if (type === 'REPLY')
-    return code === 'ok' ? type : { label: ERRORS[code] ?? code.toUpperCase(), tone: 'loss' }
-  if (type === 'DATA') return { label: type, tone: 'reply' }
-  if (isAck(type)) return { label: 'ACK', tone: 'muted', dashed: false }
+    return code === 'ok' ? type : { name: ERRORS[code] ?? code.toUpperCase(), tone: 'loss' }
+  if (type === 'DATA') return { name: type, tone: 'reply' }
+  if (isAck(type)) return { name: 'ACK', tone: 'muted', dashed: false }
   return type in LOCAL_NAMES ? (LOCAL_NAMES[type] ?? null) : type
 }
 

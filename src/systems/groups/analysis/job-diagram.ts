@@ -33,10 +33,10 @@ function isLate(lesson: Lesson, arrival: number): boolean {
 function nameMessages(lesson: Lesson): void {
   lesson.nameMessages((packet) => {
     const { program, type, request, code, value, isRetransmission, field, arrivals } = packet
-    if (type === 'BOUND') return { label: `BOUND ${field('data', 0)}`, train: 'BOUND' }
+    if (type === 'BOUND') return { name: type, value: `${field('data', 0)}`, train: 'BOUND' }
     if (request === 'get task' && type === 'SEND') return 'GET TASK'
     if (request === 'get task' && type === 'REPLY')
-      return code === 'ok' ? { label: `TASK ${value + 1}`, train: 'TASK' } : 'NO TASK'
+      return code === 'ok' ? { name: 'TASK', value: `${value + 1}`, train: 'TASK' } : 'NO TASK'
     if (request === 'add' && program === 'job-operator') return type === 'SEND' ? 'JOIN' : 'JOINED'
     if (program === 'search-worker' && (request === 'add' || request === 'message'))
       return type === 'REPLY' ? 'OK' : request === 'add' ? 'JOINED' : 'LEFT'
@@ -46,10 +46,14 @@ function nameMessages(lesson: Lesson): void {
     if (request === '' && type !== 'REPLY') return undefined
     if (request === '')
       return arrivals.some(({ at }) => isLate(lesson, at))
-        ? { label: 'late ACK', tone: 'muted' }
+        ? { name: 'late ACK', tone: 'muted' }
         : 'ACK'
     if (type === 'REPLY-PENDING' || (type === 'SEND' && isRetransmission)) return null
-    return type === 'SEND' ? 'GET RESULT' : type === 'REPLY' ? `RESULT ${value}` : undefined
+    return type === 'SEND'
+      ? 'GET RESULT'
+      : type === 'REPLY'
+        ? { name: 'RESULT', value: `${value}` }
+        : undefined
   })
 }
 

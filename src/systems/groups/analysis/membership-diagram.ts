@@ -29,7 +29,7 @@ export function nameMessages(lesson: Lesson): void {
         at,
         lost: sideAt(lesson, at, name) === side ? 'ignored' : 'cut off',
       }))
-    lesson.message(sent, from, [...heard, ...ignored], { label: 'PROBE', tone: 'group', dashed })
+    lesson.message(sent, from, [...heard, ...ignored], { name: 'PROBE', tone: 'group', dashed })
   }
   const exchanges = new Set(probes.map(({ exchange }) => exchange))
   for (const { index, entity, host, outcome } of lesson.records('timerEnd'))
@@ -40,7 +40,7 @@ export function nameMessages(lesson: Lesson): void {
     if (redrawn.has(entity)) return null
     if (request === '' && type === 'REPLY') return 'ACK'
     if (program === SENDER && request !== 'read' && (type === 'SEND' || type === 'REPLY'))
-      return type === 'SEND' ? { label: 'MESSAGE', tone: 'group' } : type
+      return type === 'SEND' ? { name: 'MESSAGE', tone: 'group' } : type
     if (![...MEMBERS, SENDER].includes(program) || (type !== 'SEND' && type !== 'REPLY'))
       return NAMES[type]
     if (request === 'read') return type === 'SEND' ? 'GET ID' : 'ID'

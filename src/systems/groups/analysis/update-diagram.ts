@@ -67,8 +67,11 @@ function nameMessages(lesson: Lesson): void {
     const { program, type, request, exchange } = packet
     if (program !== 'updater') return undefined
     const number = numbers.get(exchange)
-    const label = REQUESTS[request] ?? `${request === 'write' ? 'STATE' : 'UPDATE'} #${number}`
-    if (type === 'SEND') return { label, missed: missedOf(packet) }
+    const name = REQUESTS[request]
+    const fields = name
+      ? { name }
+      : { name: request === 'write' ? 'STATE' : 'UPDATE', value: `#${number}` }
+    if (type === 'SEND') return { ...fields, missed: missedOf(packet) }
     if (type === 'REPLY') return request === 'get time' ? 'TIME' : 'ACK'
     return undefined
   })

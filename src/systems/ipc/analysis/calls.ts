@@ -111,7 +111,7 @@ export function describeCalls(lesson: Lesson, client: string, server: string): v
   }
   lesson.nameMessages(({ program, type }) =>
     program === client && type.startsWith('GETPID')
-      ? { label: type === 'GETPID' ? 'LOOKUP' : 'FOUND', tone: 'muted' }
+      ? { name: type === 'GETPID' ? 'LOOKUP' : 'FOUND', tone: 'muted' }
       : undefined,
   )
 }

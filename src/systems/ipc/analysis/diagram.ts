@@ -1,6 +1,13 @@
 /** RPC failure semantics in the Lesson view: executions and the server's duplicate filter. */
 
-import { type Chip, count, type EntityId, hostName, type Lesson } from '../../../analysis/api.ts'
+import {
+  type Chip,
+  count,
+  type EntityId,
+  hostName,
+  type Lesson,
+  labelOf,
+} from '../../../analysis/api.ts'
 import { Field } from '../../../simulation/trace/fields.ts'
 import { describeWork } from './account-work.ts'
 import { describeCallState, ON_STAGE } from './call-state.ts'
@@ -68,16 +75,18 @@ export function describeLesson(lesson: Lesson): void {
   }
   lesson.nameMessages(({ program, type, code, value, exchange, field }) => {
     if (program !== 'account-client') return undefined
-    const operation = code === 'read' ? 'GET' : `${code === 'add' ? 'ADD' : 'SET'} ${value}`
-    if (type === 'SEND') {
-      const number = lesson.trace.localName(exchange).replace('send', '#')
-      const label = `${operation} (${number})`
-      const boot = field('bound to boot')
-      return boot > 0
-        ? { label: `${operation} (${number}, boot ${boot})`, alias: label, train: operation }
-        : { label, train: operation }
-    }
-    return type === 'REPLY' ? { label: `REPLY ${value}`, train: 'REPLY' } : undefined
+    if (type === 'REPLY') return { name: type, value: `${value}`, train: type }
+    if (type !== 'SEND') return undefined
+    const operation =
+      code === 'read'
+        ? { name: 'GET' }
+        : { name: code === 'add' ? 'ADD' : 'SET', value: `${value}` }
+    const number = lesson.trace.localName(exchange).replace('send', '#')
+    const request = { ...operation, note: ` (${number})`, train: labelOf(operation) }
+    const boot = field('bound to boot')
+    return boot > 0
+      ? { ...request, note: ` (${number}, boot ${boot})`, alias: labelOf(request) }
+      : request
   })
   for (const record of lesson.records('executed')) {
     const isRepeat = record.executions > 1

@@ -91,11 +91,12 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ program, type, code, arrivals, field }) => {
     if (program !== 'job-client') return undefined
     // It is the lookup that first tells the server of a restart.
-    if (type === 'GETPID' && field('boot') > 1) return `LOOKUP, boot ${field('boot')}`
+    if (type === 'GETPID' && field('boot') > 1)
+      return { name: 'LOOKUP', note: `, boot ${field('boot')}` }
     if (type.startsWith('GETPID')) return arrivals.some(({ lost }) => lost) ? undefined : null
     if (type === 'SEND' && !code.startsWith('run')) return 'PING'
     if (type === 'SEND') return field('boot') > 1 ? 'new RUN' : 'RUN'
-    return { label: type, dashed: false }
+    return { name: type, dashed: false }
   })
   lesson.work((work) => describeWork(lesson, work))
 }

@@ -4,6 +4,7 @@ import {
   isRunByHand,
   type Lesson,
   type LessonRecord,
+  labelOf,
   type MessageStyle,
 } from '../../../analysis/api.ts'
 import { describeCallState } from './call-state.ts'
@@ -73,7 +74,7 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
   const acks = new Map<EntityId, number>()
   const styles = new Map<EntityId, MessageStyle>()
   // A sandbox has no caption to explain that the number is that of the missing packet.
-  const gapAck = isRunByHand(lesson) ? 'ACK, needs' : 'ACK'
+  const needs = isRunByHand(lesson) ? ', needs' : ''
   const kept = new Set(lesson.records('placed').map(({ entity }) => entity))
   for (const record of lesson.records('carried', 'packetIn', 'placed', 'packetOut')) {
     const { type, entity, name } = record
@@ -89,7 +90,7 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
       transfers.set(exchange, transfer)
       const number = Math.floor((record.address - transfer.start) / PACKET_BYTES) + 1
       numbers.set(entity, number)
-      styles.set(entity, { label: `#${number}`, train: 'DATA' })
+      styles.set(entity, { name: 'DATA', value: `#${number}`, label: `#${number}`, train: 'DATA' })
     } else if (type === 'packetIn') {
       const number = numbers.get(entity) ?? 0
       transfer.highestArrived = Math.max(transfer.highestArrived, number)
@@ -110,7 +111,8 @@ function describeTransfers(lesson: Lesson): Map<EntityId, MessageStyle> {
       acks.set(entity, transfer.firstMissing - 1)
       const hasGap = transfer.highestArrived >= transfer.firstMissing
       styles.set(entity, {
-        label: hasGap ? `${gapAck} ${transfer.firstMissing}${keptAfterGap(transfer)}` : 'ACK',
+        name: 'ACK',
+        note: hasGap ? `${needs} ${transfer.firstMissing}${keptAfterGap(transfer)}` : '',
         dashed: false,
       })
     }
@@ -154,15 +156,16 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ program, entity, type, code, isRetransmission }) => {
     if (!CLIENTS.includes(program)) return undefined
     if (program === 'page-client' && type === 'DATA') {
-      if (stray.has(entity)) return { label: 'DATA, wrong address', alias: 'DATA', train: 'DATA' }
-      if (!isRunByHand(lesson)) return { label: 'DATA', train: 'DATA' }
+      if (stray.has(entity))
+        return { name: type, note: ', wrong address', alias: 'DATA', train: 'DATA' }
+      if (!isRunByHand(lesson)) return { name: 'DATA', train: 'DATA' }
       // A sandbox would fold a packet that looks like an earlier one, although the user wants to see which are resent.
-      const label = `DATA ${styles.get(entity)?.label}`
-      return { label, train: isRetransmission ? `resent ${label}` : label }
+      const data = { name: type, value: styles.get(entity)?.value }
+      return { ...data, train: isRetransmission ? `resent ${labelOf(data)}` : labelOf(data) }
     }
-    if (type === 'MOVE-FROM') return { label: type, tone: 'request' }
+    if (type === 'MOVE-FROM') return { name: type, tone: 'request' }
     if (type !== 'SEND' && type !== 'REPLY') return styles.get(entity)
     const name = code === 'ok' ? 'REPLY' : code.replace(/^(read|write|load) .*/, '$1').toUpperCase()
-    return withData.has(entity) ? `${name} + ${load}` : name
+    return { name, note: withData.has(entity) ? ` + ${load}` : '' }
   })
 }

@@ -1,6 +1,6 @@
 /** The figures of a transfer: the receiver's memory, and the stages that each packet passes. */
 import type { Chip, EntityId, GanttBar, Lesson, MessageStyle } from '../../../analysis/api.ts'
-import { brief, hostName, NONE } from '../../../analysis/api.ts'
+import { brief, hostName, labelOf, NONE } from '../../../analysis/api.ts'
 
 export const PACKET_BYTES = 1024
 const MOST_BARS = 120
@@ -81,13 +81,22 @@ export function addSegmentFigure(lesson: Lesson): void {
 export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, MessageStyle>): void {
   const { trace } = lesson
   const bars: (GanttBar & { readonly index: number; readonly row: string })[] = []
+  const numberOf = (frame: EntityId): string | undefined => styles.get(frame)?.value?.slice(1)
   const add = (row: string, index: number, frame: EntityId): void => {
     const [style, end] = [styles.get(frame), trace.closeOf(index)]
     if (!style || end === NONE) return
-    const number = /^#(\d+)/.exec(style.label ?? '')?.[1]
+    const number = numberOf(frame)
     const [from, to] = [trace.time(index), trace.time(end)]
     const tone = number ? 'request' : 'reply'
-    bars.push({ index, row, from, to, label: number ?? '', name: style.label ?? '', tone })
+    bars.push({
+      index,
+      row,
+      from,
+      to,
+      label: number ?? '',
+      name: style.label ?? labelOf(style),
+      tone,
+    })
   }
   // A copy belongs to the next packet that leaves or enters its machine.
   const senders = new Map(lesson.packets.map(({ entity, from }) => [entity, from]))
@@ -110,7 +119,7 @@ export function addStagesFigure(lesson: Lesson, styles: ReadonlyMap<EntityId, Me
   const drops = new Set<string>()
   for (const { index, time, entity, receiver } of lesson.records('overrun')) {
     const row = `${hostName(trace, receiver)} drops`
-    const label = styles.get(entity)?.label?.replace('#', '') ?? ''
+    const label = numberOf(entity) ?? styles.get(entity)?.name ?? ''
     drops.add(row)
     bars.push({ index, row, from: time, to: time, label, tone: 'loss' })
   }

@@ -29,9 +29,9 @@ export function describeLesson(lesson: Lesson): void {
   const hasDaemons = lesson.processes('relay-daemon').length > 0
   lesson.nameMessages(({ type, code, entity, exchange }) => {
     const route = hasDaemons && entity !== exchange ? ' on Ethernet' : ''
-    if (type === 'SEND') return `READ${route}`
-    if (type === 'REPLY') return `${code === 'ok' ? 'DATA' : 'ERROR'}${route}`
-    return type === 'NACK' ? { label: 'NACK from kernel', tone: 'loss' } : undefined
+    if (type === 'SEND') return { name: 'READ', note: route }
+    if (type === 'REPLY') return { name: code === 'ok' ? 'DATA' : 'ERROR', note: route }
+    return type === 'NACK' ? { name: type, note: ' from kernel', tone: 'loss' } : undefined
   })
   describeStructure(lesson)
   lesson.work((work) => describeWork(lesson, work))

@@ -1,6 +1,6 @@
 /** Parallel make in the Lesson view: the dependency graph, the schedule and its lower bounds. */
 
-import type { FigureSource, Gantt, Lesson, Tone } from '../../../analysis/api.ts'
+import type { FigureSource, Gantt, Lesson, MessageFields, Tone } from '../../../analysis/api.ts'
 import { count, nowAt, Schedule, withIdleTime } from '../../../analysis/api.ts'
 import { describeRunServer, hostsOf, type Loads } from '../../execution/analysis/load-table.ts'
 import { describeWork } from './build-work.ts'
@@ -243,7 +243,8 @@ function describeFileServer(lesson: Lesson): void {
       lesson.row(record, server, 'Built', [count(++state.built, 'file')], { durable: true })
     if (type === 'inputRead')
       lesson.message(index - 1, server, [{ to: entity, at: index }], {
-        label: `file ${baseName(madeName(trace, entity, record.file))}`,
+        name: 'file',
+        value: baseName(madeName(trace, entity, record.file)),
         tone: 'reply',
       })
   }
@@ -282,13 +283,15 @@ export function describeLesson(lesson: Lesson): void {
   for (const host of hostsOf(lesson, 'make-master')) lesson.role(host, 'master')
   lesson.nameMessages(({ program, request, type, code, value, from }) => {
     if (!/^(builder|job-place|virtual-processor|make-)/.test(program)) return undefined
-    const name = (file: number): string => baseName(madeName(lesson.trace, from, file))
-    if (request === 'request job' && type === 'SEND')
-      return value ? `DONE ${name(value)}` : 'GET JOB'
+    const about = (name: string): MessageFields => ({
+      name,
+      subject: baseName(madeName(lesson.trace, from, value)),
+    })
+    if (request === 'request job' && type === 'SEND') return value ? about('DONE') : 'GET JOB'
     if (request === 'request job' && type === 'REPLY')
-      return code === 'ok' ? `BUILD ${name(value)}` : 'NO MORE JOBS'
-    if (request === 'job failed' && type === 'SEND') return `FAILED ${name(value)}`
-    if (request === 'run job' && type === 'SEND') return `BUILD ${name(value)}`
+      return code === 'ok' ? about('BUILD') : 'NO MORE JOBS'
+    if (request === 'job failed' && type === 'SEND') return about('FAILED')
+    if (request === 'run job' && type === 'SEND') return about('BUILD')
     if (request === 'run job' && type === 'REPLY') return code === 'ok' ? 'DONE' : undefined
     return null
   })

@@ -171,7 +171,7 @@ function describeCopying(lesson: Lesson): void {
             ? { to: host, at: index }
             : { to: host, at: breakOf(lesson, record, [source, host]), lost: 'lost' },
         ],
-        { label: inRound.has(source) ? 'PAGES' : 'KERNEL STATE', tone: 'group' },
+        { name: inRound.has(source) ? 'PAGES' : 'KERNEL STATE', tone: 'group' },
       )
   }
   const [first] = lesson.records('migrationBegun')
@@ -336,7 +336,7 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'HERE') return 'NEW LOCATION'
     if (type !== 'SEND' && type !== 'REPLY') return program === 'working' ? null : undefined
     if (program === 'steady-client')
-      return type === 'SEND' ? 'ADD' : { label: `COUNT ${value}`, train: 'COUNT' }
+      return type === 'SEND' ? 'ADD' : { name: 'COUNT', value: `${value}`, train: 'COUNT' }
     if (request === 'handover status' && type === 'SEND') return 'STATUS?'
     if (type === 'REPLY' && (request === 'take over' || request === 'handover status'))
       return HANDOVER_REPLIES[code] ?? 'UNKNOWN'

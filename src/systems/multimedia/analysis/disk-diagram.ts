@@ -13,7 +13,7 @@ export function describeLesson(lesson: Lesson): void {
   const name = (process: number): string => hostName(lesson.trace, process)
   lesson.nameMessages((packet) =>
     ['READ', 'DATA'].includes(packet.type)
-      ? `${packet.type} #${packet.field('sequence')}`
+      ? { name: packet.type, value: `#${packet.field('sequence')}` }
       : undefined,
   )
   const viewers = lesson.processes('film-viewer').map(name)

@@ -1,4 +1,5 @@
 import type { Lesson } from '../../../analysis/api.ts'
+import { labelOf } from '../../../analysis/api.ts'
 import { decodeOnto, PICTURE_COLUMNS, pixelsOf } from './picture.ts'
 import { describePlayout } from './playout-chart.ts'
 import { describeWork } from './playout-work.ts'
@@ -12,9 +13,10 @@ export function describeLesson(lesson: Lesson): void {
     if (packet.program.startsWith('bulk')) return null
     if (packet.type !== 'DATA') return undefined
     // Under one name, a frame's further packets would read as retransmissions.
-    const frame = `FRAME #${packet.field('sequence')}`
+    const frame = { name: 'FRAME', value: `#${packet.field('sequence')}` }
     const part = Number(packet.field('offset')) + 1
-    return { label: part > 1 ? `${frame} part ${part}` : frame, train: frame, alias: frame }
+    const train = labelOf(frame)
+    return { ...frame, note: part > 1 ? ` part ${part}` : '', train, alias: train }
   })
   for (const record of lesson.records('videoCaptured'))
     lesson.status(record, record.host, `sends #${record.frame}`)

@@ -20,7 +20,7 @@ export function describeLesson(lesson: Lesson): void {
   }
   describeCaches(lesson)
   lesson.nameMessages(({ type }) =>
-    type === 'RESPONSE' ? { label: type, tone: 'reply' } : undefined,
+    type === 'RESPONSE' ? { name: type, tone: 'reply' } : undefined,
   )
   for (const record of lesson.records('pingSent'))
     lesson.status(record, record.host, 'calling', 'pending')

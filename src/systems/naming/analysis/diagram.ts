@@ -17,14 +17,15 @@ function nameMessages(lesson: Lesson, hidden: readonly EntityId[]): void {
   lesson.nameMessages(({ type, program, request, code, value, exchange }) => {
     if (hidden.includes(lesson.trace.within(exchange, EntityType.host))) return null
     if (program.startsWith('name-') && type === 'NACK')
-      return { label: 'NO SUCH PROCESS', tone: 'loss' }
+      return { name: 'NO SUCH PROCESS', tone: 'loss' }
     if (program === 'name-client' && type.startsWith('GETPID'))
       return type === 'GETPID' ? 'FIND NAME SERVER' : 'HERE'
     if (!program.startsWith('name-') || (type !== 'SEND' && type !== 'REPLY')) return undefined
     const isRequest = type === 'SEND'
-    if (!isRequest && code !== 'ok') return { label: 'NOT HERE', tone: 'loss' }
-    if (request === 'look up name') return isRequest ? `LOOKUP n${value}` : 'FOUND'
-    if (request === 'open') return isRequest ? `OPEN n${value}` : 'OK'
+    if (!isRequest && code !== 'ok') return { name: 'NOT HERE', tone: 'loss' }
+    if (request === 'look up name')
+      return isRequest ? { name: 'LOOKUP', subject: `n${value}` } : 'FOUND'
+    if (request === 'open') return isRequest ? { name: 'OPEN', subject: `n${value}` } : 'OK'
     if (request === 'release names') return isRequest ? 'RELEASE' : 'NAMES'
     if (request === 'list names') return isRequest ? 'LIST' : 'NAMES'
     if (request === 'take names') return isRequest ? 'TAKE' : 'OK'

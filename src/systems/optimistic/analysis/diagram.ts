@@ -51,29 +51,29 @@ function nameMessages(lesson: Lesson): void {
     )
       return null
     if (isReply && code !== 'ok')
-      return { label: text === 'conflict' ? 'ABORT' : 'ERROR', tone: 'loss' }
+      return { name: text === 'conflict' ? 'ABORT' : 'ERROR', tone: 'loss' }
     // Equal labels would be counted on one clerk's arrow.
     if (request === 'commit tree')
-      return isReply ? 'COMMITTED' : `COMMIT ${lesson.trace.nameOf(from).replace(/\..*/, '')}`
+      return isReply ? 'COMMITTED' : { name: 'COMMIT', transaction: hostName(lesson.trace, from) }
     if (request === 'test-and-set' && isReply) {
       const clerk = clerks.get(exchange)
       return value === proposed.get(exchange)
-        ? `SET ${clerk}`
-        : { label: `TAKEN ${clerk}`, tone: 'loss' }
+        ? { name: 'SET', transaction: clerk }
+        : { name: 'TAKEN', transaction: clerk, tone: 'loss' }
     }
     proposed.set(exchange, Number(text))
     if (request === 'test-and-set') {
       clerks.set(exchange, hostName(lesson.trace, served({ entity: from, index: sent })))
-      return `TEST-AND-SET ${clerks.get(exchange)}`
+      return { name: 'TEST-AND-SET', transaction: clerks.get(exchange) }
     }
     if (isReply && request !== 'read leaf') return null
     // Only the lesson says that a page counts seats.
     if (isReply)
       return isRunByHand(lesson)
-        ? { label: `value ${value}`, alias: `${value} sold` }
+        ? { name: 'value', value: `${value}`, alias: `${value} sold` }
         : `${value} sold`
     return request.endsWith('leaf')
-      ? `${request.slice(0, -5).toUpperCase()} p${text.split(' ')[0]}`
+      ? { name: request.slice(0, -5).toUpperCase(), subject: `p${text.split(' ')[0]}` }
       : request.toUpperCase()
   })
 }

@@ -145,8 +145,8 @@ function describeMessages(lesson: Lesson): void {
     if (type === 'REPLY') return code === 'ok' ? 'ACK' : 'BROKEN PIPE'
     if (type !== 'SEND') return null
     const last = lastRecords.get(exchange)
-    const label = last && count === 1 ? `RECORD #${last}` : 'RECORD'
-    return { label, train: 'RECORD', alias: 'RECORD' }
+    const value = last && count === 1 ? `#${last}` : ''
+    return { name: 'RECORD', value, train: 'RECORD', alias: 'RECORD' }
   })
   for (const record of lesson.records('sendClose', 'pipeBroken', 'streamCut'))
     if (record.type !== 'sendClose') lesson.mark(record, record.host, 'stop', 'loss')

@@ -9,7 +9,7 @@ import type {
   RecordIndex,
   Tone,
 } from '../../../analysis/api.ts'
-import { chipText, chipTone, literal, NONE, pushTo } from '../../../analysis/api.ts'
+import { chipText, chipTone, literal, NONE, parseLabel, pushTo } from '../../../analysis/api.ts'
 import { countBelow } from '../../../base/search.ts'
 import { isByHand, isCallHandler } from '../../../simulation/trace/calls.ts'
 import { describeFaults } from './faults.ts'
@@ -100,7 +100,7 @@ function describeMessages(lesson: Lesson): void {
       (name) => name !== host && its.every(({ to }) => trace.nameOf(to) !== name),
     )
     if (its[0] || underWayTo[0])
-      lesson.message(index, host, its, { label, tone: tone as Tone, underWayTo })
+      lesson.message(index, host, its, { ...parseLabel(label), tone: tone as Tone, underWayTo })
     lesson.topic(index, message)
   }
 }

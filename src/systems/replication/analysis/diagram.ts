@@ -23,11 +23,12 @@ function nameMessages(lesson: Lesson): void {
     if (!program.startsWith('copy-')) return undefined
     if (entity === exchange || (type !== 'SEND' && type !== 'REPLY')) return null
     const name = REQUESTS[request]
-    if (!isReply) return name ?? `${program === 'copy-client' ? 'WRITE-BACK' : 'WRITE'} v${value}`
+    if (!isReply)
+      return name ?? { name: program === 'copy-client' ? 'WRITE-BACK' : 'WRITE', version: value }
     if (code !== 'ok') return code === 'not current' ? 'RECOVERING' : 'FAILED'
     // A step highlights the replies to a read by one name, because their versions depend on the parameters.
-    if (name === 'READ') return { label: `v${value}`, alias: 'reply to READ' }
-    return name === undefined || name === 'UPDATE' ? 'ACK' : `v${value}`
+    if (name === 'READ') return { name: '', version: value, alias: 'reply to READ' }
+    return name === undefined || name === 'UPDATE' ? 'ACK' : { name: '', version: value }
   })
 }
 

@@ -16,7 +16,7 @@ export function describeLesson(lesson: Lesson): void {
   const network = Number(source?.args.network)
   lesson.work((work) => describeBroadcasts(lesson, work, network))
   const nextHopOf = describeRoutes(lesson, network, 'Next hop')
-  const copy = { label: 'COPY', tone: 'group', dashed: false } as const
+  const copy = { name: 'COPY', tone: 'group', dashed: false } as const
   const rejected = new Map(
     lesson
       .records('pupDiscarded')

@@ -179,13 +179,14 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'ROUTES') {
       if (!changes.has(entity) && !isStruck(entity)) return null
       const offer = routeOf(hostName(trace, from), nowAt(sent, trace.time(sent)))?.distance ?? '∞'
-      return { label: `ROUTES(${offer})`, tone: 'group', dashed: false }
+      return { name: type, note: `(${offer})`, tone: 'group', dashed: false }
     }
     const tone = type === 'RESET' ? 'loss' : type === 'ACCEPT' ? 'reply' : 'request'
     // Only a datagram has a length field.
     const label = field('length') > 0 ? '' : `, label ${letterOf(field('label'))}`
     return {
-      label: type === 'DATA' ? `DATA ${numberOf(lesson, exchange)}${label}` : type,
+      name: type,
+      ...(type === 'DATA' && { value: `${numberOf(lesson, exchange)}`, note: label }),
       tone,
       dashed: false,
     }

@@ -5,8 +5,8 @@ const ANSWERS = ['REPLY', 'RESULT', 'HEREIS', 'NEXT', 'ALIVE', 'NAK', 'ACK']
 const REFUSALS = ['NOT-HERE', 'STALE', 'FAIL']
 
 export function transportStyle({ type }: Packet): MessageStyle {
-  if (REFUSALS.includes(type)) return { label: type, tone: 'loss' }
-  return ANSWERS.includes(type) ? { label: type, tone: 'reply' } : { label: type }
+  if (REFUSALS.includes(type)) return { name: type, tone: 'loss' }
+  return ANSWERS.includes(type) ? { name: type, tone: 'reply' } : { name: type }
 }
 
 export function showCallStatus(lesson: Lesson): void {

@@ -182,9 +182,9 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages((packet) => {
     if (packet.request === 'take over')
       return ['SEND', 'REQUEST', 'CALL'].includes(packet.type) ? 'TAKE OVER' : null
-    if (packet.type === 'ACK') return { label: 'ACK', tone: 'group', isReply: true }
-    const label = LOOKUP[packet.type]
-    return label ? { label, tone: 'muted' } : transportStyle(packet)
+    if (packet.type === 'ACK') return { name: 'ACK', tone: 'group', isReply: true }
+    const name = LOOKUP[packet.type]
+    return name ? { name, tone: 'muted' } : transportStyle(packet)
   })
   showCallStatus(lesson)
   for (const record of lesson.records('portCached'))

@@ -1,4 +1,4 @@
-import type { Chip, Lesson } from '../../../analysis/api.ts'
+import type { Chip, Lesson, MessageFields } from '../../../analysis/api.ts'
 import { describeStubWork } from './call-work.ts'
 import { showCallStatus, transportStyle } from './calls.ts'
 import { addStubFigures, fieldsOf } from './stub-figures.ts'
@@ -32,13 +32,18 @@ export function describeLesson(lesson: Lesson): void {
   const codes = lesson.setup.formats[0]?.fields.find(({ name }) => name === 'code')?.values
   lesson.nameMessages((packet) => {
     const code = codes?.[packet.field('operation')] ?? 'ok'
-    const withId = (label: string, ids: typeof exports | typeof bindings): string =>
-      `${label}, id ${ids.findLast(({ index }) => index < packet.sent)?.exporter}`
+    const withId = (name: string, ids: typeof exports | typeof bindings): MessageFields => ({
+      name,
+      note: `, id ${ids.findLast(({ index }) => index < packet.sent)?.exporter}`,
+    })
     if (packet.type === 'CALL')
       return code === 'call' ? withId('CALL', bindings) : code.toUpperCase()
     if (packet.type !== 'RESULT') return transportStyle(packet)
-    if (code !== 'ok') return { label: code.toUpperCase(), tone: 'loss' }
-    return { label: packet.request === 'bind' ? withId('BOUND', exports) : 'RESULT', tone: 'reply' }
+    if (code !== 'ok') return { name: code.toUpperCase(), tone: 'loss' }
+    return {
+      ...(packet.request === 'bind' ? withId('BOUND', exports) : { name: 'RESULT' }),
+      tone: 'reply',
+    }
   })
   showCallStatus(lesson)
   for (const record of exports)

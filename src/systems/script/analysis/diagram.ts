@@ -1,6 +1,12 @@
 /** Draws what scripts post, mark, save and show. */
 
-import { type EntityId, EntityType, type Lesson, type LessonRecord } from '../../../analysis/api.ts'
+import {
+  type EntityId,
+  EntityType,
+  type Lesson,
+  type LessonRecord,
+  parseLabel,
+} from '../../../analysis/api.ts'
 import { splitLocalLanes } from '../../../analysis/lesson/defaults.ts'
 import { readValue } from '../../../simulation/trace/expression/syntax.ts'
 import { itemShape, ValueWriter } from '../../../simulation/trace/script-display.ts'
@@ -25,7 +31,7 @@ function describeMessages(lesson: Lesson, writer: ValueWriter): void {
   const posted = new Map(lesson.records('messagePosted').map((record) => [record.entity, record]))
   lesson.nameMessages(({ exchange }) => {
     const label = posted.get(exchange)?.message
-    return label && writer.message(label)
+    return label && parseLabel(writer.message(label))
   })
   for (const { entity, index, recipient: to, message } of lesson.records('messageTaken')) {
     lesson.taken(index, entity, to)
@@ -35,7 +41,7 @@ function describeMessages(lesson: Lesson, writer: ValueWriter): void {
     if (!sent || lesson.trace.parentOf(from) !== lesson.trace.parentOf(to)) continue
     lesson.node(from)
     lesson.node(to)
-    lesson.message(sent, from, [{ to, at: index }], writer.message(message))
+    lesson.message(sent, from, [{ to, at: index }], parseLabel(writer.message(message)))
   }
 }
 

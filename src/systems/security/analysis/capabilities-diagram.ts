@@ -36,9 +36,13 @@ function nameMessages(lesson: Lesson): void {
       if (succeeds && !(showsLocates && program === 'capability-friend')) return null
     }
     if (type !== 'REPLY') return transportStyle(packet)
-    if (codes?.[packet.field('operation')] !== 'ok') return { label: 'REFUSED', tone: 'loss' }
+    if (codes?.[packet.field('operation')] !== 'ok') return { name: 'REFUSED', tone: 'loss' }
     if (request === 'give') return null
-    return request === 'read' ? `DATA ${value}` : request === 'write' ? 'OK' : 'CAPABILITY'
+    return request === 'read'
+      ? { name: 'DATA', value: `${value}` }
+      : request === 'write'
+        ? 'OK'
+        : 'CAPABILITY'
   })
 }
 

@@ -31,12 +31,19 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ type, from, exchange }) => {
     if (attackers.includes(from))
       return {
-        label: type === 'CALL' && isReplay ? `replayed CALL #1${ticket}` : `forged ${type}`,
+        ...(type === 'CALL' && isReplay
+          ? { name: 'replayed CALL', value: '#1', note: ticket }
+          : { name: `forged ${type}` }),
         tone: 'loss',
       }
-    if (type === 'CALL') return lesson.trace.localName(exchange).replace('call', 'CALL #') + ticket
+    if (type === 'CALL')
+      return {
+        name: type,
+        value: lesson.trace.localName(exchange).replace('call', '#'),
+        note: ticket,
+      }
     return {
-      label: LABELS[type] ?? type,
+      name: LABELS[type] ?? type,
       tone: ['KEY', 'RESULT', 'RESPONSE'].includes(type) ? 'reply' : 'request',
     }
   })

@@ -21,9 +21,9 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ exchange, sent, entity, program, type, code, value }) => {
     if (program !== 'block-client') return undefined
     if (arrived.has(entity) && sent < (lastPending.get(exchange) ?? 0)) return null
-    if (type === 'SEND') return queued.has(entity) ? null : `READ b${value}`
+    if (type === 'SEND') return queued.has(entity) ? null : { name: 'READ', subject: `b${value}` }
     if (type !== 'REPLY') return null
-    return code === 'ok' ? `OK b${value}` : 'ERROR'
+    return code === 'ok' ? { name: 'OK', subject: `b${value}` } : 'ERROR'
   })
   const spans = drawActivities(lesson, ['look up'])
   describeSection(lesson, spans)
@@ -62,12 +62,10 @@ function drawQueuedRequests(lesson: Lesson): Map<EntityId, EntityId> {
     arrivals: [arrival],
   } of lesson.packets) {
     if (type !== 'SEND' || !arrival || arrival.at > (threadFreed.get(exchange) ?? 0)) continue
-    lesson.message(
-      sent,
-      from,
-      [{ ...arrival, to: lesson.trace.parentOf(arrival.to) }],
-      `READ b${value}`,
-    )
+    lesson.message(sent, from, [{ ...arrival, to: lesson.trace.parentOf(arrival.to) }], {
+      name: 'READ',
+      subject: `b${value}`,
+    })
     drawn.set(entity, exchange)
   }
   return drawn

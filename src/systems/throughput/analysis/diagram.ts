@@ -140,9 +140,9 @@ export function describeLesson(lesson: Lesson): void {
   lesson.omit('variables')
   lesson.nameMessages((packet) =>
     packet.type === 'DATA'
-      ? { label: `DATA #${packet.field('sequence')}`, train: 'DATA' }
+      ? { name: 'DATA', value: `#${packet.field('sequence')}`, train: 'DATA' }
       : packet.type === 'ACK'
-        ? `ACK, next #${packet.field('sequence')}`
+        ? { name: 'ACK', note: `, next #${packet.field('sequence')}` }
         : undefined,
   )
   const first = lesson.records('bulkStarted')[0]

@@ -1,7 +1,14 @@
 /** Two-phase commit in the Lesson view: votes, logs, locks and the time spent in doubt. */
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import { groupBy, hostName, isRunByHand, joinWithAnd, userNames } from '../../../analysis/api.ts'
+import {
+  groupBy,
+  hostName,
+  isRunByHand,
+  joinWithAnd,
+  labelOf,
+  userNames,
+} from '../../../analysis/api.ts'
 import { wholeTransactionNames } from '../../../analysis/wording/transaction-names.ts'
 import { EntityType } from '../../../simulation/trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
@@ -288,7 +295,7 @@ export function describeMessages(lesson: Lesson, hiddenRequest?: string): void {
       code !== '' &&
       code !== 'refused' &&
       (request === 'commit' || request === 'abort' || request === 'precommit')
-    if (code === 'acknowledge') return { label: 'ACK', tone: 'reply' }
+    if (code === 'acknowledge') return { name: 'ACK', tone: 'reply' }
     return isAck ? 'ACK' : MESSAGES[code]
   })
 }
@@ -344,9 +351,10 @@ function nameUserAccesses(lesson: Lesson): void {
   const named = userNames(lesson)
   lesson.nameMessages(({ code, value, text }) => {
     if (code !== 'update') return undefined
-    const name = named(`T${value}`)
-    if (name === `T${value}`) return undefined
-    return `${name}: ${text.includes('=') ? 'WRITE' : 'READ'} ${text.split(/[? ]/)[0]}`
+    const transaction = named(`T${value}`)
+    if (transaction === `T${value}`) return undefined
+    const access = { name: text.includes('=') ? 'WRITE' : 'READ', subject: text.split(/[? ]/)[0] }
+    return { ...access, transaction, label: `${transaction}: ${labelOf(access)}` }
   })
 }
 
@@ -370,7 +378,9 @@ export function describeLesson(lesson: Lesson): void {
   const named = userNames(lesson)
   if (withIds)
     lesson.nameMessages(({ code, value }) =>
-      code === 'update' && named(`T${value}`) === `T${value}` ? `UPDATE T${value}` : undefined,
+      code === 'update' && named(`T${value}`) === `T${value}`
+        ? { name: 'UPDATE', transaction: `T${value}` }
+        : undefined,
     )
   describeLogs(lesson, withIds)
   describeBranches(lesson)

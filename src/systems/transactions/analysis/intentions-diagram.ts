@@ -252,8 +252,8 @@ export function describeLesson(lesson: Lesson): void {
     // The lesson's client reads the balances only to report them.
     if (request === 'read item' && program === 'transfer-client')
       return sent === unread ? 'READ' : null
-    if (code === 'read item') return `READ ${text}`
-    if (request === 'read item' && code === 'ok') return `OK ${value}`
+    if (code === 'read item') return { name: 'READ', subject: text }
+    if (request === 'read item' && code === 'ok') return { name: 'OK', value: `${value}` }
     return code === 'update'
       ? text.replace(/ (\d)/, ' +$1').replace('=', ':= ').replace('-', '−')
       : REQUESTS[code]

@@ -254,7 +254,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ code, text }) => {
     const [path = ''] = text.split(' ')
     if (named(path) !== path)
-      return `${code === 'book' ? 'WRITE' : code.toUpperCase()} ${named(path)}`
+      return { name: code === 'book' ? 'WRITE' : code.toUpperCase(), transaction: named(path) }
     return code === 'try again' ? 'LOCKED' : undefined
   })
   describeServers(lesson)

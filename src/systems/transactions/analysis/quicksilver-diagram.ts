@@ -10,7 +10,7 @@ import type {
   Place,
   Tone,
 } from '../../../analysis/api.ts'
-import { capital, hostName } from '../../../analysis/api.ts'
+import { capital, hostName, labelOf } from '../../../analysis/api.ts'
 import { describeBranches, describeLogs, describeMessages, TONES } from './diagram.ts'
 import { PROTOCOL_LABELS } from './manager-descriptions.ts'
 import { describeNode } from './quicksilver-node.ts'
@@ -169,12 +169,13 @@ export function describeLesson(lesson: Lesson): void {
       if (isRetransmission && arrivals.every(({ lost }) => lost)) return null
       const server = servers.get(exchange) ?? -1
       if (code === 'acquire resource' && server >= 0) {
-        const label = trace.localName(server).replace(/#.*/, '').toUpperCase()
+        const name = trace.localName(server).replace(/#.*/, '').toUpperCase()
+        const tagged = { name, transaction: `T${value}` }
         // A stored step may name the request with its id, which the train still matches.
-        return isTagged ? `${label} T${value}` : { label, train: `${label} T${value}` }
+        return isTagged ? tagged : { name, train: labelOf(tagged) }
       }
       if (code === 'end transaction') return text === 'aborted' ? 'ABORT' : 'END'
-      if (type === 'REPLY' && request === 'end transaction') return { label: 'ACK', tone: 'reply' }
+      if (type === 'REPLY' && request === 'end transaction') return { name: 'ACK', tone: 'reply' }
       return code === 'decision request' ? 'PROBE' : undefined
     },
   )

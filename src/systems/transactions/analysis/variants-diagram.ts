@@ -6,9 +6,9 @@ import { describeStates, THREE_PHASE, TWO_PHASE } from './states-figure.ts'
 import { describeVariantWork } from './variants-work.ts'
 
 const ONE_WAY: Readonly<Record<string, MessageStyle>> = {
-  'GLOBAL-COMMIT': { label: 'COMMIT', tone: 'request' },
-  'GLOBAL-ABORT': { label: 'ABORT', tone: 'request' },
-  'DECISION-ACK': { label: 'ACK', tone: 'reply' },
+  'GLOBAL-COMMIT': { name: 'COMMIT', tone: 'request' },
+  'GLOBAL-ABORT': { name: 'ABORT', tone: 'request' },
+  'DECISION-ACK': { name: 'ACK', tone: 'reply' },
 }
 
 interface Cost {
@@ -186,7 +186,7 @@ export function describeLesson(lesson: Lesson): void {
   lesson.nameMessages(({ type, code, request, isReply }) => {
     if (request === 'state?' && isReply && code === 'precommit') return 'PRECOMMITTED'
     if (isReply && request === 'abort' && code !== '' && code !== 'refused')
-      return { label: 'ACK', tone: 'reply' }
+      return { name: 'ACK', tone: 'reply' }
     return isReply && code === 'preabort' ? 'PREABORTED' : ONE_WAY[type]
   })
   describeLogs(lesson, lesson.records('commitBegun').length > 1)

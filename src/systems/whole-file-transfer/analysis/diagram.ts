@@ -120,8 +120,9 @@ export function describeLesson(lesson: Lesson): void {
     if (packet.program === 'sample-owner' && owners.length > 0) return null
     const name = messageName(packet)
     if (name === 'READ' || name === 'WRITE')
-      return { label: `${name} ${pageOf(packet) + 1}`, train: name }
-    if (name === 'Fetch' && replies.get(packet.exchange) === 'DIRECTORY') return 'FETCH directory'
+      return { name, value: `${pageOf(packet) + 1}`, train: name }
+    if (name === 'Fetch' && replies.get(packet.exchange) === 'DIRECTORY')
+      return { name: 'FETCH', subject: 'directory' }
     if (name === null || !/^[a-z]/.test(packet.request)) return name?.toUpperCase() ?? null
     if (!packet.request.startsWith('read')) return name.toUpperCase()
     return name === 'OK' ? 'FILE' : packet.isReply ? name : 'READ FILE'

@@ -1,5 +1,5 @@
 /** Finds the messages and marks that only repeat earlier ones in view. They get no room, and the first one's label counts them. */
-import { messageName, verbOfMark } from '../../../analysis/lesson/label-names.ts'
+import { nameOf } from '../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
 import { commandOfItem } from '../../../analysis/timeline/room.ts'
@@ -22,9 +22,12 @@ const kindOf: Likeness = (item) => `${item.train ?? item.label},${routeOf(item)}
 /** Ever looser: R2's `DATA B2` is like its own `DATA B1`, and then also like R3's `DATA C1`. */
 export const LIKENESSES: readonly Likeness[] = [
   kindOf,
-  (item) => `${messageName(item)},${routeOf(item)}`,
-  (item) => `${messageName(item)},${item.arrivals.some(({ lost }) => lost)}`,
+  (item) => `${nameOf(item)},${routeOf(item)}`,
+  (item) => `${nameOf(item)},${item.arrivals.some(({ lost }) => lost)}`,
 ]
+
+/** A user's code words its own marks, so only their custom can tell that `deliver A1` and `deliver B1` are alike. */
+const verbOfMark = ({ label }: Item): string | undefined => /[a-z]+/.exec(label)?.[0]
 
 /**
  * As a last resort, three or more marks with one verb are only ticks, such as “deliver A1”, “deliver B1” and “deliver
