@@ -5,6 +5,7 @@ import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/re
 import { type Fate, fateOf, isCutOff } from './cable.ts'
 import type { Arrival } from './description.ts'
 import type { Edge, Now } from './figure.ts'
+import { nameOf } from './message-fields.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
 import { pushTo } from './sorted.ts'
 
@@ -133,9 +134,9 @@ export class LiveRun {
       .reverse()
   }
 
-  /** Whether an edge names the message: by its name in a protocol, or by the first word of its label. */
+  /** Whether an edge names the message: by its name in a protocol, or by the first word of its own name. */
   isNamedBy({ item }: LiveMessage, { message, label = '' }: Edge): boolean {
-    const names = [wordsOf(item.label)[0], ...(this.model.topics.get(item.at) ?? [])]
+    const names = [wordsOf(nameOf(item))[0], ...(this.model.topics.get(item.at) ?? [])]
     if (typeof message === 'string') return names.includes(message.toLowerCase())
     return label === item.label || wordsOf(label).some((word) => names.includes(word))
   }

@@ -47,10 +47,10 @@ function swapLabels(lesson: Lesson, label: VersionLabel) {
   const isUnconditional = Object.values(lesson.setup.programs ?? {}).some(
     ({ program, args }) => program === 'directory' && args.compares === 'off',
   )
-  return (editor: EntityId, sent: number): string => {
+  return (editor: EntityId, sent: number): MessageFields => {
     const edit = edits.findLast(({ entity, index }) => entity === editor && index < sent)
-    if (edit && isUnconditional) return `SET ${label(edit.version)}`
-    return edit?.base ? `SWAP ${label(edit.base)}→${label(edit.version)}` : 'SWAP'
+    if (edit && isUnconditional) return { name: 'SET', value: label(edit.version) }
+    return { name: 'SWAP', value: edit?.base ? `${label(edit.base)}→${label(edit.version)}` : '' }
   }
 }
 

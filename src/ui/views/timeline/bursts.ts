@@ -6,7 +6,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import type { Moment } from '../../drawing/picture/moment.ts'
 import type { Arrow } from './arrows.ts'
 import { isLost, sendersOf } from './lost-labels.ts'
-import { formsOf, type Label, type Plot } from './plot.ts'
+import type { Label, Plot } from './plot.ts'
 
 /** With more, arrows are thin and few of them have labels. */
 export const FEW_ARROWS = 40
@@ -75,8 +75,8 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
 /** `ACK × 6` counts one sender's equal messages. `DATA D1, …` only says that similar ones follow. */
 function withRepeats(item: Item, repeats: readonly Item[]): string[] {
   const areEqual = repeats.every(({ node, label }) => node === item.node && label === item.label)
-  const counted = areEqual ? formsOf(item).map((form) => `${form} × ${repeats.length + 1}`) : []
-  return [...counted, ...formsOf(item).map((form) => `${form}, …`)]
+  const counted = areEqual ? labelForms(item).map((form) => `${form} × ${repeats.length + 1}`) : []
+  return [...counted, ...labelForms(item).map((form) => `${form}, …`)]
 }
 
 /** It counts the messages that are sent before `prefix`. */
@@ -91,12 +91,13 @@ export function labelOf(
   const sender = namesSenders ? sendersOf(burst) : ''
   const { item } = burst[0] as TiedArrow
   const isUniform = burst.every((each) => each.item.label === item.label)
-  const name = isUniform ? item.label : kindName(item)
+  const names = isUniform ? labelForms(item) : [kindName(item)]
+  const [name = ''] = names
   const matches = [...new Set(burst.flatMap((arrow) => arrow.matches))]
   if (isUsersOwn(moment, burst[0] as TiedArrow)) {
     const attempts = attemptsIn([...burst.map((each) => each.item), ...repeats])
     const times = attempts > 1 ? ` × ${attempts}` : ''
-    const forms = (isUniform ? labelForms(item) : [name]).map((form) => sender + form + times)
+    const forms = names.map((form) => sender + form + times)
     return { label: sender + name + times, forms, tone: item.tone, matches }
   }
   // Beside one participant's arrow, “YES × 3” would seem to be three votes of its own.
@@ -104,10 +105,11 @@ export function labelOf(
   // Above six attempts to reach P2, a “COMMIT × 2” that goes to P1 and P3 would seem to be two attempts to reach P1.
   const isAmbiguous =
     !!axis.repeats?.size && burst.some((each) => each.item.arrivals[0]?.to !== item.arrivals[0]?.to)
-  const label = isCounted && !isAmbiguous ? `${name} × ${burst.length}` : name
+  const count = isCounted && !isAmbiguous ? ` × ${burst.length}` : ''
+  const label = name + count
   // Beside the sign that stops several senders, there may be no room for their names.
   const bare = namesSenders && burst.length > 1 && !isCounted && burst.every(isLost) ? [label] : []
-  const forms = repeats.length > 0 ? withRepeats(item, repeats) : formsOf({ label })
+  const forms = repeats.length > 0 ? withRepeats(item, repeats) : names.map((form) => form + count)
   return {
     label: sender + label,
     forms: [...forms.map((form) => sender + form), ...bare],

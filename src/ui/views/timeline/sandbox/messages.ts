@@ -1,5 +1,6 @@
 /** The arrows of a sandbox's Timeline. Repeats, such as heartbeats, are faint lines behind those that bring something new. */
 import { fateOf, signedArrivals } from '../../../../analysis/lesson/cable.ts'
+import { labelForms } from '../../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
 import { progressAt } from '../../../../analysis/sandbox/progress.ts'
 import { routineOf } from '../../../../analysis/sandbox/routine.ts'
@@ -20,7 +21,7 @@ import {
 import { textWidth } from '../../../drawing/picture/text.ts'
 import { type Arrow, addTarget, arrowsOf, drawArrows, drawLines } from '../arrows.ts'
 import type { Now } from '../layers.ts'
-import { formsOf, type Plot } from '../plot.ts'
+import type { Plot } from '../plot.ts'
 import type { Row } from '../rows.ts'
 
 /** Of more messages in view, the older ones are left out. */
@@ -105,7 +106,7 @@ function labelsOf(plot: Plot, arrows: readonly Arrow[], rows: readonly Row[]): M
     const i = rows.findIndex(({ node }) => node === item.node)
     const others = rows.filter(({ node }) => item.arrivals.some(({ to }) => to === node))
     const { y, edge, height } = rows[i] as Row
-    const text = formsOf(item).find((form) => textWidth(form, 13) <= WIDEST_LABEL)
+    const text = labelForms(item).find((form) => textWidth(form, 13) <= WIDEST_LABEL)
     if (!text || height - 2 * edge < LABEL_HEIGHT - 6) continue
     const [start, width] = [plot.x(plot.moment.model.trace.time(item.at)), textWidth(text, 13) + 8]
     const sides = [...new Set(others.map((row) => Math.sign(row.y - y)))]
