@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { labelForms, labelOf, parseLabel } from './message-fields.ts'
+import { distinctForms, labelForms, labelOf, parseLabel } from './message-fields.ts'
 
 test.each([
   [{ name: 'PREPARE' }, ['PREPARE']],
@@ -14,6 +14,20 @@ test.each([
   [{ name: '', subject: 'savings', version: 0 }, ['savings v0', 'v0']],
 ])('%j has the forms %j', (fields, forms) => {
   expect(labelForms({ ...fields, label: labelOf(fields) })).toEqual(forms)
+})
+
+test('a message keeps its subject where nothing else tells it from another', () => {
+  const message = (name, subject, value) => ({
+    name,
+    subject,
+    value,
+    label: labelOf({ name, subject, value }),
+  })
+  const [read, write] = [message('READ', 'a'), message('WRITE', 'a', '1')]
+  expect(distinctForms(read, [read, message('WRITE', 'b')])).toEqual(['READ a', 'READ'])
+  expect(distinctForms(read, [read, message('READ', 'b')])).toEqual(['READ a'])
+  expect(distinctForms(write, [message('WRITE', 'b', '2')])).toEqual(['WRITE a = 1', 'WRITE 1'])
+  expect(distinctForms(write, [message('WRITE', 'b', '1')])).toEqual(['WRITE a = 1'])
 })
 
 test.each([

@@ -51,6 +51,16 @@ export function labelForms(message: Labelled): string[] {
   return [...new Set([label, ...shorter.filter((form) => form && form.length < label.length)])]
 }
 
+/** The same forms, but a message keeps its subject if only that tells it from one of the `others` in its picture. */
+export function distinctForms(message: Labelled, others: readonly Labelled[]): string[] {
+  const { name, subject } = message
+  const brief = briefLabel(message)
+  const isRival = (other: Labelled): boolean =>
+    other.name === name && other.subject !== subject && briefLabel(other) === brief
+  if (!subject || !others.some(isRival)) return labelForms(message)
+  return [...new Set([message.label, ...labelForms(message).filter((form) => form !== brief)])]
+}
+
 /** A user's code writes its own labels, so only their custom can tell the name: `DATA #2 A1` and `DATA(3)` are both `DATA`. */
 export function parseLabel(label: string): MessageFields & Labelled {
   const [, name = label] =

@@ -1,5 +1,5 @@
 /** Groups the arrows that share a label, and words that label. */
-import { briefLabel, labelForms } from '../../../analysis/lesson/message-fields.ts'
+import { briefLabel, distinctForms } from '../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { isInBuild } from '../../../analysis/timeline/detail.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -73,16 +73,17 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
 }
 
 /** `ACK × 6` counts one sender's equal messages. `DATA D1, …` only says that similar ones follow. */
-function withRepeats(item: Item, repeats: readonly Item[]): string[] {
+function withRepeats(item: Item, forms: readonly string[], repeats: readonly Item[]): string[] {
   const areEqual = repeats.every(({ node, label }) => node === item.node && label === item.label)
-  const counted = areEqual ? labelForms(item).map((form) => `${form} × ${repeats.length + 1}`) : []
-  return [...counted, ...labelForms(item).map((form) => `${form}, …`)]
+  const counted = areEqual ? forms.map((form) => `${form} × ${repeats.length + 1}`) : []
+  return [...counted, ...forms.map((form) => `${form}, …`)]
 }
 
-/** It counts the messages that are sent before `prefix`. */
+/** It counts the messages that are sent before `prefix`. The `others` are all that the chart draws. */
 export function labelOf(
   { axis, moment }: Plot,
   all: readonly TiedArrow[],
+  others: readonly Item[],
   namesSenders: boolean,
   prefix: number,
 ): Label {
@@ -91,7 +92,8 @@ export function labelOf(
   const sender = namesSenders ? sendersOf(burst) : ''
   const { item } = burst[0] as TiedArrow
   const isUniform = burst.every((each) => each.item.label === item.label)
-  const names = isUniform ? labelForms(item) : [kindName(item)]
+  const own = distinctForms(item, others)
+  const names = isUniform ? own : [kindName(item)]
   const [name = ''] = names
   const matches = [...new Set(burst.flatMap((arrow) => arrow.matches))]
   if (isUsersOwn(moment, burst[0] as TiedArrow)) {
@@ -109,7 +111,8 @@ export function labelOf(
   const label = name + count
   // Beside the sign that stops several senders, there may be no room for their names.
   const bare = namesSenders && burst.length > 1 && !isCounted && burst.every(isLost) ? [label] : []
-  const forms = repeats.length > 0 ? withRepeats(item, repeats) : names.map((form) => form + count)
+  const forms =
+    repeats.length > 0 ? withRepeats(item, own, repeats) : names.map((form) => form + count)
   return {
     label: sender + label,
     forms: [...forms.map((form) => sender + form), ...bare],

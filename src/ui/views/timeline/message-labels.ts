@@ -210,7 +210,8 @@ export function labelBurst(
   const isTightSession = !!plot.moment.model.overview && areTight(rows)
   const isTyped = burst.some((each) => isUsersOwn(plot.moment, each))
   const areLost = isTightSession && !isTyped && burst.every(isLost)
-  const look = labelOf(plot, burst, areLost, plot.moment.prefix)
+  const items = arrows.map(({ item }) => item)
+  const look = labelOf(plot, burst, items, areLost, plot.moment.prefix)
   const isStopped = areLost && burst.some(({ rays }) => rays.every(({ lost }) => lost))
   const anchors = isStopped ? [] : anchorsOf(burst, rows)
   const places = placesFor(plot, burst, anchors, leaders)
@@ -228,7 +229,7 @@ export function labelBurst(
     (needsName ? findPlace(plot, look, places, tips, isOwn) : undefined)
   const misleads = isTightSession && !!first && isOnOtherWorkstation(plot, first, burst, rows)
   const box = misleads
-    ? findPlace(plot, labelOf(plot, burst, true, plot.moment.prefix), places, tips, isBest)
+    ? findPlace(plot, labelOf(plot, burst, items, true, plot.moment.prefix), places, tips, isBest)
     : first
   // Among tight rows, a label would hide the whole of a short arrow, such as the QUERY from A to M1.
   const hidesArrows =
@@ -241,7 +242,8 @@ export function labelBurst(
   const end = Math.max(flight.end, ...burst.map(({ repeats }) => repeats.at(-1)?.at ?? 0))
   plot.layers.during({ ...flight, end }, (sketch, now) => {
     const place = placeAt(now)
-    if (place) writeLabel(sketch, place, labelOf(plot, burst, areLost || misleads, now.prefix))
+    if (place)
+      writeLabel(sketch, place, labelOf(plot, burst, items, areLost || misleads, now.prefix))
   })
   const [middle, level] = centreOf(box)
   const [[x, y] = [middle, level]] = anchors

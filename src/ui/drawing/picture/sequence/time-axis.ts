@@ -152,9 +152,10 @@ function attempt(
     const ends = type === 'span' && end < selection.until ? [end] : arrivals.map(({ at }) => at)
     const takenXs = arrivals.map(({ at, taken = at }) => xOf(taken))
     // After `DATA #1`, the numbers are enough.
-    const { train = '', name, value = '', note } = entry.item
-    const isNumbered = entry.group.type === 'single' && trains.has(train) && name === train
-    const text = isNumbered && !note && /^#?\d+$/.test(value) ? value : undefined
+    const { train = '', label, value = '' } = entry.item
+    const isNumbered = entry.group.type === 'single' && trains.has(train)
+    const text =
+      isNumbered && label === `${train} ${value}` && /^#?\d+$/.test(value) ? value : undefined
     if (train) trains.add(train)
     const isCarried = type === 'span' && grid.timeOf(entry.item.at) < axis.from
     const x = isCarried ? grid.left : xOf(departureOf(trace, entry.item))
