@@ -39,4 +39,5 @@ test.each([
   ['x = 1', 'x = 1'],
 ])('the label %s of a user’s code has the name %s', (label, name) => {
   expect(parseLabel(label)).toMatchObject({ name, label })
+  expect(labelOf(parseLabel(label))).toBe(label)
 })

@@ -61,9 +61,13 @@ export function distinctForms(message: Labelled, others: readonly Labelled[]): s
   return [...new Set([message.label, ...labelForms(message).filter((form) => form !== brief)])]
 }
 
-/** A user's code writes its own labels, so only their custom can tell the name: `DATA #2 A1` and `DATA(3)` are both `DATA`. */
+/**
+ * A user's code writes its own labels, so only their custom can tell the fields.
+ * `DATA #2 A1` and `DATA(3)` both have the name `DATA`. What is in parentheses is a note.
+ */
 export function parseLabel(label: string): MessageFields & Labelled {
   const [, name = label] =
     /^([A-Z][A-Z?_ -]*[A-Z?])[ (]/.exec(label) ?? /^([^(]+)\(.*\)$/s.exec(label) ?? []
-  return { name, label }
+  const rest = label.slice(name.length)
+  return { name, label, ...(rest.startsWith(' ') ? { value: rest.trim() } : { note: rest }) }
 }

@@ -8,6 +8,7 @@ import { sandboxModel } from '../sandbox/drawn-model.ts'
 import { idleBackgroundOf } from '../sandbox/routine.ts'
 import type { FigurePlan } from './figure-plan.ts'
 import { Highlights } from './highlights.ts'
+import { labelOf } from './message-fields.ts'
 import type { Item, LessonModel, LessonNode } from './model.ts'
 import type { Addition, PictureMode } from './picture-mode.ts'
 import { foldRepeats } from './repeats.ts'
@@ -105,7 +106,8 @@ function shortened(item: Item, labels: Subject['labels']): Item {
   const [, name, fields = ''] = (labels && /^([A-Z\d_]+)\((\w+=.*?)\)?$/.exec(item.label)) || []
   if (name === undefined || item.type !== 'message') return item
   const values = fields.replace(FIELD_NAME, (all, before?: string) => before ?? all)
-  return { ...item, label: labels === 'names' ? name : `${name} ${values}` }
+  const short = { name, value: labels === 'names' ? '' : values, note: '' }
+  return { ...item, ...short, label: labelOf(short) }
 }
 
 /** A machine that does nothing in the diagram has no lane until an explanation marks something on it. */

@@ -182,14 +182,10 @@ export function describeLesson(lesson: Lesson): void {
       return { name: type, note: `(${offer})`, tone: 'group', dashed: false }
     }
     const tone = type === 'RESET' ? 'loss' : type === 'ACCEPT' ? 'reply' : 'request'
+    if (type !== 'DATA') return { name: type, tone, dashed: false }
     // Only a datagram has a length field.
-    const label = field('length') > 0 ? '' : `, label ${letterOf(field('label'))}`
-    return {
-      name: type,
-      ...(type === 'DATA' && { value: `${numberOf(lesson, exchange)}`, note: label }),
-      tone,
-      dashed: false,
-    }
+    const note = field('length') > 0 ? '' : `, label ${letterOf(field('label'))}`
+    return { name: type, value: `${numberOf(lesson, exchange)}`, note, tone, dashed: false }
   })
   for (const process of lesson.processes('pup-receiver'))
     lesson.node(hostName(trace, process), {

@@ -1,14 +1,7 @@
 /** Two-phase commit in the Lesson view: votes, logs, locks and the time spent in doubt. */
 
 import type { ByCode, Chip, Lesson, LessonRecord, Tone } from '../../../analysis/api.ts'
-import {
-  groupBy,
-  hostName,
-  isRunByHand,
-  joinWithAnd,
-  labelOf,
-  userNames,
-} from '../../../analysis/api.ts'
+import { groupBy, hostName, isRunByHand, joinWithAnd, userNames } from '../../../analysis/api.ts'
 import { wholeTransactionNames } from '../../../analysis/wording/transaction-names.ts'
 import { EntityType } from '../../../simulation/trace/entities.ts'
 import { describeCommitWork } from './commit-work.ts'
@@ -17,6 +10,7 @@ import { keepAlivesOf } from './keep-alives.ts'
 import { dequeuedProcess } from './lock-waits.ts'
 import { describeReaderWork } from './reader-work.ts'
 import { describeCoordinatorStates, describeStates, TWO_PHASE } from './states-figure.ts'
+import { nameUserAccesses } from './user-accesses.ts'
 
 const MESSAGES: ByCode<string> = {
   'decision request': 'DECISION?',
@@ -345,17 +339,6 @@ function describeVotes(lesson: Lesson): void {
       lesson.row(arrival.at, host, 'Votes', cellsOf(votes), options)
     }
   }
-}
-
-function nameUserAccesses(lesson: Lesson): void {
-  const named = userNames(lesson)
-  lesson.nameMessages(({ code, value, text }) => {
-    if (code !== 'update') return undefined
-    const transaction = named(`T${value}`)
-    if (transaction === `T${value}`) return undefined
-    const access = { name: text.includes('=') ? 'WRITE' : 'READ', subject: text.split(/[? ]/)[0] }
-    return { ...access, transaction, label: `${transaction}: ${labelOf(access)}` }
-  })
 }
 
 export function describeLesson(lesson: Lesson): void {
