@@ -283,6 +283,7 @@ function modelOf(run: LessonRun, lesson: Lesson, draft: Draft): LessonModel {
     notes: draft.events,
     topics: draft.topics,
     levels: draft.levels,
+    values: draft.values,
     groups: groupsOf(draft, nodes),
     processGroups: draft.processGroups,
     transactionNames: draft.transactionNames,

@@ -7,6 +7,8 @@ export type Chip =
   | {
       readonly text: string
       readonly tone?: Tone
+      /** What the stage of a Sandbox or a scenario writes instead, such as `savings = 90` for `savings v2`. */
+      readonly withValue?: string | undefined
       /** A cell of slots with an `id` slides to its new place when it moves. */
       readonly id?: string
       /** In a cell of slots: a second line, and a broken outline for what is not yet certain. */

@@ -14,6 +14,7 @@ import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { MessageFields } from './message-fields.ts'
 import type { Item, Phrases } from './model.ts'
 import type { ProcessGroup } from './process-groups.ts'
+import type { SessionValues } from './session-values.ts'
 import type { WorkDescription } from './work.ts'
 
 /** Called once for a finished run. Calls on `lesson` may come in any order. A slow one may yield between its parts. */
@@ -271,6 +272,8 @@ export interface Lesson extends LessonRun {
   topic(at: When, ...topics: readonly string[]): void
   /** Declares the system's own things that the user can look inside. */
   levels(levels: SystemLevels): void
+  /** Declares a session's values. The function is called only when they are needed. */
+  values(declare: () => SessionValues): void
   /** A heading over all lanes until the next phase; '' ends it. */
   phase(from: When, label: string): void
   /** A stop for stepping and playback where only a figure changes. */

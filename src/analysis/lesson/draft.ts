@@ -24,6 +24,7 @@ import type { Group, Item, Phrases, RowState, Section, Status } from './model.ts
 import { packetsOf } from './packets.ts'
 import type { ProcessGroup } from './process-groups.ts'
 import { programsOf, recordsOf } from './records.ts'
+import type { SessionValues } from './session-values.ts'
 import type { WorkDescription } from './work.ts'
 
 const CHIPS_KEPT = 12
@@ -68,6 +69,7 @@ export class Draft {
   readonly work: WorkDescription[] = []
   readonly omitted = new Set<DefaultLayer>()
   levels: SystemLevels | undefined
+  values: (() => SessionValues) | undefined
   stage: StagePlan | undefined
   defaultFigure = 'sequence'
   readonly phrases = new Map<string, Phrases>()
@@ -125,6 +127,16 @@ const transactionCalls = (draft: Draft): Pick<Lesson, 'transactionName' | 'bars'
   bars: (declare) => draft.bars.push(declare),
 })
 
+const sessionCalls = (draft: Draft): Pick<Lesson, 'levels' | 'values'> => ({
+  levels: (levels) => {
+    draft.levels = levels
+  },
+  values: (declare) => {
+    let values: SessionValues | undefined
+    draft.values = () => (values ??= declare())
+  },
+})
+
 const sentenceCalls = (draft: Draft): Pick<Lesson, 'event' | 'phrases'> => ({
   event: (at, sentence) => draft.events.set(indexOf(at), sentence),
   phrases: (byLabel) => {
@@ -145,6 +157,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     ...groupCalls(draft),
     ...transactionCalls(draft),
     ...sentenceCalls(draft),
+    ...sessionCalls(draft),
     packets: packetsOf(run),
     ...recordCalls(run),
     processes: (...programs): EntityId[] =>
@@ -190,9 +203,6 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
         ...options,
       }),
     topic: (at, ...topics) => draft.topics.set(indexOf(at), topics),
-    levels: (levels) => {
-      draft.levels = levels
-    },
     phase: (from, text) => draft.phases.push({ at: indexOf(from), text, tone: 'muted' }),
     work: (describe) => draft.work.push(describe),
     stage: (plan, { overrides = false } = {}) => {

@@ -9,6 +9,7 @@ import type { Arrival, GroupOptions, LessonRun, MessageStyle, Stage } from './de
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { MessageFields } from './message-fields.ts'
 import type { ProcessGroup } from './process-groups.ts'
+import type { SessionValues } from './session-values.ts'
 import type { Intervals, Timed } from './sorted.ts'
 
 interface OfPower {
@@ -129,6 +130,8 @@ export interface Item extends Timed, OfPower, Partial<MessageFields> {
   readonly opens?: string
   /** What the Timeline writes on its bar, from the longest form to the shortest. */
   readonly forms?: readonly string[]
+  /** It is a mark for a value that its machine has, which the Timeline writes on the lane. */
+  readonly isValue?: boolean
   /** It is the bar of one of the programs that a machine may run at once. */
   readonly isProgram?: boolean
   /** The workstation for which a program runs, where several share the machines. */
@@ -202,6 +205,8 @@ export interface LessonModel extends LessonRun {
   /** By the record at which an item begins. */
   readonly topics: ReadonlyMap<RecordIndex, readonly string[]>
   readonly levels?: SystemLevels | undefined
+  /** They are collected at the first call. */
+  readonly values?: (() => SessionValues) | undefined
   /** The declared transactions and groups. They are collected at the first call. */
   readonly bars: () => readonly DeclaredBar[]
   /** Operations and decisions, each in order. They are collected at the first call. */

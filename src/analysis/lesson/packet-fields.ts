@@ -13,12 +13,12 @@ export class PacketFields {
     this.data = bytes?.data
   }
 
-  private bytes(name: string, word = 0): Uint8Array | undefined {
+  private bytes(name: string, word = 0, open = 4): Uint8Array | undefined {
     let at = 0
     for (const field of this.fields) {
       if (field.name === name) {
         const from = at + 4 * word
-        return this.data?.subarray(from, from + (field.bytes < 0 ? 4 : field.bytes))
+        return this.data?.subarray(from, from + (field.bytes < 0 ? open : field.bytes))
       }
       // A length of -n means all remaining bytes except the last n.
       at = field.bytes < 0 ? Math.max(at, (this.data?.length ?? 0) + field.bytes) : at + field.bytes
@@ -33,6 +33,11 @@ export class PacketFields {
   /** How many times the packet's request had been forwarded. The count is in the upper six bits of the flags. */
   get forwards(): number {
     return this.number('flags') >> 2
+  }
+
+  /** The data that follows the message, and the frame's check. */
+  get segment(): Uint8Array {
+    return this.bytes('data', 0, this.data?.length) ?? new Uint8Array()
   }
 
   get code(): CodeLabel {

@@ -50,6 +50,8 @@ interface PageChoices {
   readonly hasTabsBelow?: boolean
   /** The figures are state diagrams, which share the history's place. */
   readonly showsStates?: boolean
+  /** The user has typed the session, so its short files are shown by their contents. */
+  readonly hasValues?: boolean
   /** The picture is a scenario's saved figure, which has no playhead, controls or hints. */
   readonly isSaved?: boolean
   /** What a scenario's chart is of. */

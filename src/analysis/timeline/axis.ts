@@ -15,6 +15,8 @@ export interface Axis {
   readonly folds: readonly TimeRange[]
   /** Its width goes to messages, and it is not to scale. */
   readonly isElastic?: boolean
+  /** Its events have less room than they ask for. */
+  readonly isSqueezed?: boolean
   /** On a step's elastic axis: the instants that have room, and the events that have none. */
   readonly events?: readonly number[]
   readonly repeats?: ReadonlySet<RecordIndex>

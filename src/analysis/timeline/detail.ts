@@ -77,7 +77,7 @@ export function withoutMargin(model: LessonModel, { from, to }: TimeRange): Less
 }
 
 /** A gateway also takes a frame whose receiver's address is not yet known, but the message is not for it. */
-function withoutGateway(model: LessonModel, item: Item): Item {
+export function withoutGateway(model: LessonModel, item: Item): Item {
   if (item.arrivals.length < 2 || item.tone === 'group') return item
   const arrivals = item.arrivals.filter(({ to }) => kindOf(model, to) !== 'other')
   return arrivals.length > 0 ? { ...item, arrivals } : item
@@ -145,7 +145,8 @@ export function atScale(
   isElastic = false,
 ): LessonModel {
   const { trace, topics } = model
-  if (!model.overview) return model
+  // A scenario's author has chosen its messages, and none is summarised.
+  if (!model.overview || model.overview === model.unfolded) return model
   const width = x(range.to) - x(range.from)
   const counted = isElastic ? newsOf(model) : firstAttemptsOf
   const isWhole = haveRoom(model, counted(model.unfolded), range, width)

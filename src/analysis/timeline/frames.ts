@@ -6,6 +6,7 @@ import { countBelow, countWhile } from '../../base/search.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'
 import { NONE } from '../../simulation/trace/record.ts'
+import type { FigurePlan } from '../lesson/figure-plan.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { namedGroupsIn } from '../lesson/process-groups.ts'
 import { recordsOf } from '../lesson/records.ts'
@@ -138,6 +139,25 @@ export function framesWithRoom(
     from = frame.from
   }
   return spansIn(trace, messagesOf(model), { from, to }, 1).length > 0 ? { from, to } : undefined
+}
+
+/**
+ * A scenario from its first drawn line to its end, or to the frame at `time` if the user has gone on. It is undefined if its messages
+ * would not have room in `width` px.
+ */
+export function wholeStory(
+  model: LessonModel,
+  { fromNs, endNs }: FigurePlan,
+  time: number,
+  width: number,
+): TimeRange | undefined {
+  if (!model.overview || model.setup.otherUsers) return undefined
+  const range = {
+    from: fromNs,
+    to: Math.max(endNs, fromNs + 1, time > endNs ? frameAt(model, time).to : 0),
+  }
+  const fits = haveRoom(model, newsOf(model)(model.overview), range, width, LEAST_MESSAGE_WIDTH)
+  return fits && !hasBuild(model, range) ? range : undefined
 }
 
 export const hasBuild = ({ sections, trace }: LessonModel, { from, to }: TimeRange): boolean =>

@@ -52,7 +52,7 @@ export const laneTracks = cached((model: LessonModel) => {
   return cached((node: LessonNode): LaneTracks => {
     const { name, host } = node
     const of = (type: Item['type']): Item[] =>
-      items.get(node)?.filter((item) => item.type === type) ?? []
+      items.get(node)?.filter((item) => item.type === type && !item.isValue) ?? []
     const spans = of('span')
     const statuses = untilNext(spans.every(({ power }) => power) ? node.statuses : [])
       .filter(({ text, power }) => text !== '' && !power)

@@ -1,6 +1,8 @@
 /** Finds a message or an event by the words with which the picture names it. */
 import { laneEventsOf } from '../../analysis/lesson/lane-events.ts'
+import { labelForms } from '../../analysis/lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../../analysis/lesson/model.ts'
+import { withValue } from '../../analysis/lesson/session-values.ts'
 import { eventSentences } from '../../analysis/sandbox/named-events.ts'
 import { shortTime } from '../../analysis/wording/numbers.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -24,6 +26,8 @@ export interface Party {
 export interface Named {
   /** A message's label, or an event's sentence. */
   readonly words: string
+  /** The label with the value that a scenario's chart shows, and its short forms. */
+  readonly valued?: readonly string[]
   readonly ns: number
   /** When it is complete. A crash before then would cut a frame or a write short. */
   readonly doneNs: number
@@ -59,6 +63,7 @@ export function messagesSince(model: LessonModel, ns: number): NamedMessage[] {
     .filter(({ at }) => trace.time(at) >= ns)
     .map((item) => ({
       words: item.label,
+      ...(model.values && { valued: labelForms(withValue(model, item)) }),
       ns: trace.time(item.at),
       doneNs: sendings.get(item.at) ?? trace.time(item.at),
       ...partiesOf(model, item),
@@ -92,7 +97,8 @@ function withWords<One extends Named>(all: readonly One[], words: string): One[]
   const wanted = wordsOf(words)
   const found = all.filter((each) => wordsOf(each.words).includes(wanted))
   const whole = found.filter((each) => wordsOf(each.words) === wanted)
-  return whole.length > 0 ? whole : found
+  if (found.length > 0) return whole.length > 0 ? whole : found
+  return all.filter(({ valued }) => valued?.some((form) => wordsOf(form) === wanted))
 }
 
 export interface Matches<One> {

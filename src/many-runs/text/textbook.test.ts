@@ -23,7 +23,7 @@ const RESULTS = {
   'isolated-leader': ['deleted | committed'],
   'lost-reply': ['110 (executed twice) | 110', '105 | 105'],
   'lost-update-on-a-file': [
-    [90.2, 38.3, 41.7, 77.6, 77.6, 38.3].map((ms) => `done in ${ms} ms`).join(' | '),
+    'done in 90.2 ms | 100 (38.3 ms) | 100 (41.7 ms) | done in 77.6 ms | done in 77.6 ms | 150 (38.3 ms)',
   ],
   'lost-update': ['committed | committed | 1', 'committed | aborted | 1'],
   migration: ['moves to New | fails', 'moves to New | 1'],
@@ -39,7 +39,7 @@ const RESULTS = {
     'delivered in order | delivered in order',
   ],
   'updates-in-transactions': [
-    'done in 90.2 ms | T2 | T3 | committed | aborted: a conflict | done in 38.4 ms',
+    'done in 90.2 ms | 100 (T2) | 100 (T3) | committed | aborted: a conflict | 90 (38.4 ms)',
   ],
 }
 

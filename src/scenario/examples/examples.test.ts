@@ -11,21 +11,19 @@ import { EXAMPLES } from './examples.ts'
  * compared run, in which the first list's events do not all occur.
  */
 const EVENTS = {
-  'P1, P2 and P3 join the group.': [['join workers P1 P2 P3” succeeds, with 3 joined']],
+  'P3, a member of the group, is cut off.': [['join workers P1 P2 P3” succeeds, with 3 joined']],
   'W2 commits, while P3 misses “hello”. W1’s command succeeds all the same.': [
     ['W2 commits its change to savings', 'P3 misses “hello”, although the command succeeds'],
   ],
-  'Both users have read the first version.': [['W1 reads savings v1', 'W2 reads savings v1']],
-  'W1 withdraws 10.': [['W1 commits its change to savings for “echo 90']],
-  'W2 adds 50 to the old balance, and overwrites the withdrawal.': [
-    ['W1 commits its change to savings for “echo 90', 'W2 commits its change to savings'],
+  'Both users have read 100.': [['alice reads savings v1', 'bob reads savings v1']],
+  'Alice withdraws 10.': [['alice commits its change to savings for “echo 90']],
+  'Bob adds 50 to the old balance, and overwrites the withdrawal.': [
+    ['alice commits its change to savings for “echo 90', 'bob commits its change to savings'],
   ],
-  'Both transactions have read the first version.': [
-    ['W1 reads savings v1', 'W2 reads savings v1'],
-  ],
-  'W1 withdraws 10, and commits.': [['“echo 90 > savings; commit” succeeds']],
-  'W2’s transaction aborts, because the file has changed since it was read.': [
-    ['W2 reads savings v1', 'W1 commits its change', 'fails on W2: a conflict'],
+  'Both transactions have read 100.': [['alice reads savings v1', 'bob reads savings v1']],
+  'Alice withdraws 10, and commits.': [['“echo 90 > savings; commit” succeeds']],
+  'Bob’s transaction aborts, because the file has changed since it was read.': [
+    ['bob reads savings v1', 'alice commits its change', 'fails on bob: a conflict'],
   ],
   'S adds 5 to the balance.': [['S executes ADD 5']],
   'A sends its request again. Without a duplicate filter, S adds 5 twice.': [

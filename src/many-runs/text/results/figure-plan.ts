@@ -5,6 +5,7 @@ import { nameOf } from '../../../analysis/lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { injectedIn } from '../../../analysis/lesson/records.ts'
 import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
+import { isInBuild } from '../../../analysis/timeline/detail.ts'
 import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
 import { joinWithAnd } from '../../../base/words.ts'
 import { runsShell } from '../../../scenario/document/by-hand.ts'
@@ -153,7 +154,10 @@ export function figurePlan(
     struck.includes(item.at) ? undefined : hidingEntry(model, parsed.hidden, item)
   const isPeriodic = ({ type, at }: Item): boolean =>
     type === 'message' && !struck.includes(at) && periodicOf(model).has(at)
-  const draws = (item: Item): boolean => hiddenAs(item) === undefined && !isPeriodic(item)
+  const routineKindOf = ({ type, at }: Item): string | undefined =>
+    type === 'message' && !struck.includes(at) ? model.values?.().routine.get(at) : undefined
+  const draws = (item: Item): boolean =>
+    hiddenAs(item) === undefined && !isPeriodic(item) && !routineKindOf(item)
 
   const inView = messages.filter(({ at }) => fromNs <= trace.time(at) && trace.time(at) <= endNs)
   const needed = [
@@ -174,6 +178,8 @@ export function figurePlan(
   const omissions = noteOf([
     ['', hasSetup ? ['the setup'] : []],
     ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
+    ['', inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])],
+    ['', inView.some((each) => isInBuild(model, each)) ? ['most messages of the build'] : []],
     ['periodic', inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])

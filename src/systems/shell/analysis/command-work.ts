@@ -24,6 +24,7 @@ import { requestOf } from '../../../analysis/lesson/packets.ts'
 import type { Wait } from '../../../simulation/trace/work.ts'
 import { FAILS, INTERRUPTED, LAST_STAGE, Rule, UNREACHABLE } from '../records.ts'
 import { commitPointOf } from './command-reasons.ts'
+import { shortOutputOf } from './file-contents.ts'
 import { effectOnGroup } from './group-words.ts'
 import { type Job, jobsOfCommand, membersOf, runsFrom } from './jobs.ts'
 import { Code } from './message-codes.ts'
@@ -216,6 +217,18 @@ function transactionWords(trace: Trace, { begun, end }: Command): string | undef
   return opened?.name ?? closed?.outcome
 }
 
+function resultWords(
+  output: string | undefined,
+  transaction: string | undefined,
+  ns: number,
+): string {
+  const time = ns > 0 ? duration(ns) : undefined
+  const detail = transaction ?? time
+  // The command `commit` prints its transaction's outcome.
+  if (output && output !== transaction) return detail ? `${output} (${detail})` : output
+  return transaction ?? (time ? `done in ${time}` : 'done')
+}
+
 function describeCommand(
   lesson: Lesson,
   work: WorkDraft,
@@ -272,7 +285,7 @@ function describeCommand(
     work.operation(begun, end, host, {
       ...names,
       ...done('succeeds', `${label} succeeds`),
-      words: ofTransaction ?? (ns > 0 ? `done in ${time}` : 'done'),
+      words: resultWords(shortOutputOf(lesson.trace, begun.command), ofTransaction, ns),
       restsOn,
     })
   }

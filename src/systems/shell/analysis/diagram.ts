@@ -32,6 +32,7 @@ import { hostsOf } from './stage-plan.ts'
 import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
 import { isInDoubtAbout, packetTopics } from './transactions.ts'
+import { sessionValues } from './values.ts'
 import { baseName, commandOf, commandTopic, shortLabel } from './work.ts'
 
 /** Longer text would widen every tile, and rearrange the picture in the middle of a session. */
@@ -345,6 +346,7 @@ export function* describeLesson(lesson: Lesson): Generator<void, void> {
     describeSummary(lesson)
     describeCommands(lesson, talking)
     describeFailures(lesson)
+    if (!lesson.setup.otherUsers) lesson.values(() => sessionValues(lesson))
     for (const isThere of [false, true])
       states.push(
         ...describeReplicas(

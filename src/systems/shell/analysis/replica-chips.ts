@@ -1,15 +1,21 @@
 /** On each file server's card: its latest file and version, or the one in which it is behind the others. */
 import type { Lesson, LessonRecord, RecordIndex } from '../../../analysis/api.ts'
-import { count, NONE } from '../../../analysis/api.ts'
+import { cached, count, groupBy, NONE } from '../../../analysis/api.ts'
+import { remoteServersOf } from '../../../analysis/timeline/session-tracks.ts'
+import { committedContents } from './file-contents.ts'
 import { isInDoubtAbout, transactionWithId } from './transactions.ts'
-import { baseName, directoryOf } from './work.ts'
+import { baseName, directoryOf, isRemote } from './work.ts'
 
 const NAME_CHARACTERS = 8
+const CHIP_CHARACTERS = 14
+const STATE = ['text', 'withValue', 'isStale'] as const
 
 export interface ReplicaState {
   readonly host: string
   readonly at: RecordIndex
   readonly text: string
+  /** The same with the file's contents, if they fit. */
+  readonly withValue?: string | undefined
   readonly isStale: boolean
 }
 
@@ -18,6 +24,8 @@ interface Server {
   readonly versions: Map<string, number>
   /** The files of which another server has a newer version, oldest first. */
   readonly behind: Set<string>
+  /** The files that it has stored since its disk last lost data. */
+  readonly intact: Set<string>
   latest: string
   shown: Omit<ReplicaState, 'host'>
 }
@@ -59,11 +67,42 @@ export function newVersionsOf(lesson: Lesson): LessonRecord<'replicaStored'>[] {
   })
 }
 
+/** Returns a function that tells whether a server lacks a file's newest version at a record. One that is in doubt is about to store it. */
+export const replicasDiffer = cached((lesson: Lesson) => {
+  const { trace, setup } = lesson
+  const stored = groupBy(newVersionsOf(lesson), ({ path }) => path)
+  const servers = setup.hosts.flatMap(({ role, name }) => (role === 'file-server' ? name : []))
+  return (path: string, at: RecordIndex): boolean => {
+    const past = stored.get(path)?.filter(({ index }) => index <= at) ?? []
+    const versions = new Map(past.map(({ host, version }) => [host, Math.abs(version)]))
+    const newest = Math.max(0, ...versions.values())
+    return servers
+      .filter((name) => remoteServersOf(setup).has(name) === isRemote(setup, path))
+      .some(
+        (name) => (versions.get(name) ?? 0) < newest && !isInDoubtAbout(trace, name, path, at + 1),
+      )
+  }
+})
+
+/** Other users write very many files, none of which is the subject. */
+function withValueOf(lesson: Lesson, server: Server, path: string, at: number): string | undefined {
+  if (lesson.setup.otherUsers || !server.intact.has(path)) return undefined
+  const version = server.versions.get(path) ?? 0
+  const value = committedContents(lesson)(path, version)
+  if (!value) return undefined
+  const text = `${baseName(path)} = ${value}${replicasDiffer(lesson)(path, at) ? ` (v${version})` : ''}`
+  return text.length <= CHIP_CHARACTERS ? text : undefined
+}
+
 const countText = (versions: Server['versions']): string =>
   count(
     [...versions].filter(([path, version]) => version > 0 && !path.endsWith('/')).length,
     'file',
   )
+
+/** From each of these records on, its server may have lost what it had stored. */
+export const lossesOf = (lesson: Lesson): readonly LessonRecord<'diskLost' | 'replicaDamaged'>[] =>
+  lesson.records('diskLost', 'replicaDamaged')
 
 /** `names` are the replicas of one volume. */
 export function describeReplicas(lesson: Lesson, names: readonly string[]): ReplicaState[] {
@@ -76,7 +115,8 @@ export function describeReplicas(lesson: Lesson, names: readonly string[]): Repl
     const own = stored.filter((record) => record.host === name && isInitial(record))
     const versions = new Map(own.map(({ path, version }) => [path, version]))
     const text = countText(versions)
-    return { name, versions, behind: new Set(), latest: '', shown: { at: 0, text, isStale: false } }
+    const shown = { at: 0, text, isStale: false }
+    return { name, versions, behind: new Set(), intact: new Set(), latest: '', shown }
   })
   const endChip = ({ name, shown }: Server, end: RecordIndex): void => {
     states.push({ ...shown, host: name })
@@ -94,28 +134,27 @@ export function describeReplicas(lesson: Lesson, names: readonly string[]): Repl
     const file = [...server.behind].at(-1) ?? server.latest
     const text = file ? textOf(lesson, server, file) : countText(server.versions)
     const isStale = server.behind.size > 0
-    if (text === server.shown.text && isStale === server.shown.isStale) return
+    const next = { at, text, isStale, withValue: withValueOf(lesson, server, file, at) }
+    if (STATE.every((key) => next[key] === server.shown[key])) return
     endChip(server, at)
-    server.shown = { at, text, isStale }
+    server.shown = next
   }
   // An abort ends a doubt without storing anything, and another attempt may have committed meanwhile.
   const aborts = lesson.records('decided').filter(({ decision }) => decision !== 'commit')
-  const changes = [...stored.filter((each) => !isInitial(each)), ...aborts]
+  const changes = [...stored.filter((each) => !isInitial(each)), ...aborts, ...lossesOf(lesson)]
   for (const record of changes.sort((a, b) => a.index - b.index)) {
     const own = servers.find(({ name }) => name === record.host)
     if (!own) continue
-    if (record.type === 'decided') {
+    if (record.type === 'decided')
       for (const path of transactionWithId(lesson.trace, record.name)?.paths ?? [])
         compare(own, path, record.index)
-      show(own, record.index)
-      continue
-    }
-    own.versions.set(record.path, record.version)
-    if (isServing(record)) own.latest = record.path
-    for (const server of servers) {
-      compare(server, record.path, record.index)
-      show(server, record.index)
-    }
+    else if (record.type === 'replicaStored') {
+      own.versions.set(record.path, record.version)
+      own.intact.add(record.path)
+      if (isServing(record)) own.latest = record.path
+      for (const server of servers) compare(server, record.path, record.index)
+    } else own.intact.clear()
+    for (const server of servers) show(server, record.index)
   }
   for (const server of servers) endChip(server, NONE)
   return states

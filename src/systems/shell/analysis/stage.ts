@@ -218,7 +218,7 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
     open = [...open, ...(beginningAt.get(at) ?? [])].filter(({ to }) => at < to)
     const doubt = open.sort((a, b) => a.order - b.order).at(-1)
     const state = states[countWhile(states, (each) => each.at <= at) - 1]
-    const { text = '', isStale = false } = state ?? {}
+    const { text = '', withValue, isStale = false } = state ?? {}
     const event = health.findLast(({ index }) => index <= at)?.type
     const conditions: [boolean, Chip][] = [
       [event === 'crash', CRASHED],
@@ -230,7 +230,7 @@ function describeServer(lesson: Lesson, name: string, states: readonly ReplicaSt
     const condition = conditions.find(([holds]) => holds)?.[1]
     const file: Chip = doubt?.file
       ? { text: doubt.file, tone: 'pending' }
-      : { text, tone: isStale ? 'loss' : 'reply' }
+      : { text, withValue, tone: isStale ? 'loss' : 'reply' }
     lesson.row(at, name, 'File', [file], ON_STAGE)
     lesson.row(at, name, 'Replica', condition ? [condition] : [], ON_STAGE)
   }

@@ -17,9 +17,9 @@ import { packetTopics, transactionFinder } from './transactions.ts'
 import { baseName, commandOf } from './work.ts'
 
 /** Requests that are drawn only if something goes wrong. */
-const HOUSEKEEPING =
+export const HOUSEKEEPING =
   /^(LOCATE|FIND|WHO RUNS|WHICH HOST|OUTPUT|VALIDATE|TAKE OVER|SEND PAGES|PIPE READ|FETCH)$/
-const ROUTINE_REPLY = /^(OK|ACK|HERE|OFFER|HOST)$/
+export const ROUTINE_REPLY = /^(OK|ACK|HERE|OFFER|HOST)$/
 /** Reads that follow each other this closely share an arrow. */
 const SAME_ARROW_NS = 2.5e8
 

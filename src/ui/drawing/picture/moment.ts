@@ -1,6 +1,7 @@
 /** Everything that the parts of the picture need to know about one run at one instant. */
 
 import type { Figure } from '../../../analysis/lesson/figure.ts'
+import type { FigurePlan } from '../../../analysis/lesson/figure-plan.ts'
 import { Highlights } from '../../../analysis/lesson/highlights.ts'
 import { patternsOfEntity } from '../../../analysis/lesson/look.ts'
 import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
@@ -51,6 +52,8 @@ export interface PictureStep {
 export interface WholeFigure {
   sizeOf(runs: readonly PictureRun[], box: Size): PictureSize
   addDiagram(own: Moment, other: Moment | undefined, part: Box, add: AddPanel): void
+  /** The model of a shell's Timeline. */
+  sessionOf(model: LessonModel, plan: FigurePlan, hasRoutine: boolean): LessonModel
   ending(moment: Moment, width: number, isDiagram: boolean): Sketch | undefined
 }
 

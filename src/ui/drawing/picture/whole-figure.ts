@@ -1,5 +1,6 @@
 /** Draws a scenario's whole figure. Only a scenario loads this, so it is passed to the picture with the step. */
 import type { FigurePlan } from '../../../analysis/lesson/figure-plan.ts'
+import { scenarioSession } from '../../../analysis/timeline/scenario-session.ts'
 import { cached } from '../../../base/cached.ts'
 import { LruCache } from '../../../base/lru-cache.ts'
 import { drawEnding } from './ending.ts'
@@ -50,6 +51,7 @@ function sizeOf(runs: readonly PictureRun[], box: PictureBox): PictureSize {
 const WHOLE_FIGURE: WholeFigure = {
   sizeOf,
   addDiagram: addWholeDiagram,
+  sessionOf: scenarioSession,
   ending: ({ show: { plan }, time }, width, isDiagram) =>
     plan && drawEnding(width, plan, { time, ordinal: -1 }, isDiagram ? 'Not to scale.' : ''),
 }

@@ -54,7 +54,9 @@ test.each([
     await press(label)
     await finish()
   }
-  expect(rows()).toEqual(Array(5).fill(expect.stringMatching(/ done in [\d.]+ m?s$/)))
+  expect(rows()).toEqual(
+    Array(5).fill(expect.stringMatching(/ (done in [\d.]+ m?s|draft 1 \([\d.]+ m?s\))$/)),
+  )
 })
 
 test('a build does not yet run on a processor that has only joined its group', async () => {

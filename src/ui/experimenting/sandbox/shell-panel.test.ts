@@ -50,7 +50,7 @@ beforeAll(async () => {
 test('among other users, the list has the user’s own actions, and no result from after the cursor', () => {
   expect(busy.rowsAt(2.5)).toEqual([
     '1 s · W1 · sleep 4 & · runs on W1',
-    expect.stringMatching(/^2 s · W1 · pwd · done/),
+    expect.stringMatching(/^2 s · W1 · pwd · \/src \(/),
     '3 s · W1 · hostname · to come',
     '7 s · W1 · whoami · to come',
     '8 s · crash P4 · to come',
@@ -96,7 +96,7 @@ test('a line that opens or closes a transaction has its name or its outcome', as
     ['begin; begin', 'T2'],
     ['commit', 'done in'],
     ['abort', 'aborted'],
-    ['echo begin', 'done in'],
+    ['echo begin', 'begin'],
     ['begin; cat copy > other', 'T3'],
   ]
   const { rowsAt } = await session(
@@ -105,7 +105,7 @@ test('a line that opens or closes a transaction has its name or its outcome', as
     { ...typed(10, 'rm copy'), target: 'W2' },
     typed(11, 'commit'),
   )
-  const results = rowsAt(20).map((row) => row.split(' · ')[3].replace(/ \d.*|:.*/, ''))
+  const results = rowsAt(20).map((row) => row.split(' · ')[3].replace(/ \(?\d.*|:.*/, ''))
   expect(results).toEqual([...lines.map(([, result]) => result), 'done in', 'aborted'])
 })
 

@@ -106,7 +106,8 @@ function storyFocus(state: AppState): PictureStep {
     const isAtEnd = isAtResult(state) && cursor.time === experimentStep(state)?.picture.to.time
     const show = isAtEnd ? sceneHere(state)?.outcome?.show : undefined
     const chosen = show && section && { show, first: run.trace.cursorAfter(section.at) }
-    return { to: cursor, figures: [section?.figure ?? 'sequence'], ...chosen }
+    const figures = [section?.figure ?? 'sequence']
+    return { to: cursor, figures, show: { hasValues: true }, ...chosen }
   }
   const picture = pictureHere(state)
   if (!picture) {

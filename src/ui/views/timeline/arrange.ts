@@ -7,7 +7,7 @@ import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { type Axis, LINEAR, scaleOf } from '../../../analysis/timeline/axis.ts'
 import { atScale, withoutMargin } from '../../../analysis/timeline/detail.ts'
-import { framesWithRoom, hasBuild, roundsOf } from '../../../analysis/timeline/frames.ts'
+import { hasBuild, roundsOf } from '../../../analysis/timeline/frames.ts'
 import { messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
 import { kindsLeftOut, withLateNames } from '../../../analysis/timeline/own-session.ts'
 import { haveRoom, LEAST_MESSAGE_WIDTH, newsOf } from '../../../analysis/timeline/room.ts'
@@ -19,7 +19,14 @@ import { forLayout, momentOf, type PictureRun } from '../../drawing/picture/mome
 import type { Size } from '../../drawing/picture/scene.ts'
 import { SHORTEST } from '../../store/pictures/timeline-zoom.ts'
 import { elasticAxes } from './elastic.ts'
-import { type FramedRun, type Framing, framed, withoutAddedMarks } from './framing.ts'
+import {
+  type FramedRun,
+  type Framing,
+  framed,
+  togetherIn,
+  withOwnModel,
+  withoutAddedMarks,
+} from './framing.ts'
 import { chartOfLevel, commandRows, joinedWaits, levelOf, levelRows } from './level-view.ts'
 import { AXIS_HEIGHT } from './plot.ts'
 import { rangeOfStep, withWholeRounds } from './range.ts'
@@ -40,6 +47,8 @@ export interface Settings extends Framing {
   readonly unfolded: readonly string[]
   readonly lanesFirst?: View['lanesFirst']
   readonly omitted?: View['omitted']
+  /** A scenario's outcome stands below its chart. A still picture adds that itself. */
+  readonly hasEndings?: boolean
   /** Overrides the step's own choice. */
   readonly isToScale?: boolean | undefined
 }
@@ -62,9 +71,9 @@ export function isSmallSession(
 ): boolean {
   const [run] = runs
   if (!run || tab !== 'timeline' || !isSession(runs) || levelOf(run)) return false
-  const { model, cursor } = run
-  const range = framesWithRoom(model, cursor.time, width)
-  if (!range || !model.overview || !framed(run, { tab, timeRange }).frame) return false
+  const own = withOwnModel(run, { tab, timeRange: null })
+  const [{ model }, range] = [own, togetherIn(own, width)]
+  if (!range || !model.overview || !framed(own, { tab, timeRange }).frame) return false
   const all = { from: 0, to: range.to }
   return (
     !timeRange?.fitsRun ||

@@ -58,6 +58,8 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
     const key = [
       name,
       tone,
+      // In a scenario, a message that fails has a label of its own.
+      !!show.plan && isLost(arrow),
       ...(isSession ? [] : [dashed, arrow.repeats.length > 0 && arrow.at]),
     ].join()
     const open = (alike.get(key) ?? []).filter((each) => xOf(arrow) - xOf(each.at(-1)) < BURST_GAP)

@@ -15,6 +15,7 @@ import { drawNote, drawPlayhead, INDENT, LABEL_HEIGHT, MARGIN, type Plot } from 
 import { LEAST_PITCH, MOST_MESSAGES, machineOf, type Row } from './rows.ts'
 import { drawCountdowns } from './timers.ts'
 import { drawTraffic } from './traffic.ts'
+import { drawValueChips } from './value-chips.ts'
 
 const FEW_TIMERS = 3
 /** In pixels. */
@@ -183,6 +184,7 @@ export function drawRows(
   const isDense = messages.length > MOST_MESSAGES
   if (isDense) for (const row of rows) drawSent(plot, row)
   const labelMessages = drawMessages(plot, isDense ? [] : messages, rows)
+  drawValueChips(plot, rows)
   const withNotes = spansIn(trace, model.unfolded, plot.range, 1).length === 0
   const marks = rows.map((row) => drawMarks(plot, row, withNotes))
   if (sketch.shapes.length === blank && !rows.some(({ network }) => network))

@@ -17,6 +17,7 @@ import { formsOf, type Label } from './plot.ts'
 import { LIKENESSES, repeatsAmong } from './repeats.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
 import { lengthOf, ROOM_PER_FOLD } from './scale.ts'
+import { endOfRoom, itemsInRange, roomForChip } from './value-chips.ts'
 
 /** In px, before the axis is fitted to the chart: a slanting arrow, one whose label stands before it, the time between two events, and a named wait. */
 const WIDTHS = { arrow: 34, steep: 18, gap: 12, wait: 66 }
@@ -31,6 +32,7 @@ const ROUND = 6
 
 /** Squeezed more than this, a message that asks for 80 px has under 50, and its label lies on its neighbours. */
 const MOST_SQUEEZE = 1.7
+const UNNOTICED_SQUEEZE = 1.1
 
 /** A part of the run, and the width that it asks for. Demands that overlap share their width. */
 interface Demand extends TimeRange {
@@ -74,7 +76,9 @@ function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
     const flight = { from, to, width: isSession ? WIDTHS.steep : WIDTHS.arrow, isBusy: true }
     if (isNamed) return flight
     if (!isSession) return { ...flight, width: Math.max(flight.width, roomFor(item)) }
-    const width = roomFor({ label: kindName(item), tone: item.tone }) + WIDTHS.gap
+    // A scenario's labels keep their files, without which its story may not be understood.
+    const label = run.moment.show.plan ? item.label : kindName(item)
+    const width = roomFor({ label, tone: item.tone }) + WIDTHS.gap
     return [flight, { from: clearSince(run, item, items), to: from, width }]
   })
 }
@@ -126,6 +130,18 @@ function demandsOfBars(run: ElasticRun, isAmongRepeats: (at: number) => boolean)
       }),
     )
     .filter(({ from, to }) => from < to)
+}
+
+/** A value's chip has the room up to whatever would run into it. The last of a lane may reach into the margin. */
+function demandsOfValues(run: ElasticRun): Demand[] {
+  const items = run.moment.show.hasValues ? itemsInRange(run.moment, run.range) : []
+  return items
+    .filter(({ isValue }) => isValue)
+    .map((chip) => ({
+      from: timeOf(run, chip.at),
+      to: timeOf(run, endOfRoom(chip, items, run.rows)),
+      width: roomForChip(chip),
+    }))
 }
 
 /**
@@ -213,7 +229,8 @@ function repeatsThatFit(
 function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const { moment, range } = run
   const { trace, unfolded } = moment.model
-  const isEvent = ({ type, at }: Item): boolean => type !== 'span' && at < moment.prefix
+  const isEvent = ({ type, at, isValue }: Item): boolean =>
+    type !== 'span' && !isValue && at < moment.prefix
   const items = spansIn(trace, unfolded, range, 3 * MOST_MESSAGES).filter(isEvent)
   const messages = items.filter(({ type }) => type === 'message')
   if (messages.length === 0 || messages.length > MOST_MESSAGES) return undefined
@@ -230,6 +247,7 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
       run,
       items.filter(({ at }) => !repeats.has(at)),
     ),
+    ...demandsOfValues(run),
     ...demandsOfBars(run, (at) => repeats.has(latest(items, at + 1)?.at ?? -1)),
   ]
   const events = distinctAscending([range, ...demands].flatMap(({ from, to }) => [from, to]))
@@ -264,7 +282,10 @@ function marginAfter(run: ElasticRun, { place }: Axis): number {
     .flatMap(({ stack }) => stack?.spans ?? [])
     .flatMap(([{ declared }]) => (declared && latest(declared.stretches, run.moment.prefix)) || [])
     .map(({ at }) => place(run.range.to) - place(timeOf(run, at)))
-  return Math.max(MARGINS.after, ...widths.map((width) => MARGINS.outcome - width))
+  const chips = demandsOfValues(run).map(
+    ({ from, width }) => width - place(run.range.to) + place(from),
+  )
+  return Math.max(MARGINS.after, ...widths.map((width) => MARGINS.outcome - width), ...chips)
 }
 
 /** The runs begin together and share one scale, on which the longest fills about `width` px. */
@@ -285,6 +306,6 @@ export function elasticAxes(runs: readonly ElasticRun[], width: number): Axis[] 
       (time) => (axis.place(time) - first) / length,
       (at) => axis.place.invert(first + at * length),
     )
-    return { ...axis, place }
+    return { ...axis, place, isSqueezed: length > UNNOTICED_SQUEEZE * width }
   })
 }

@@ -8,13 +8,16 @@ import {
   growingFrame,
   isBuildAt,
   rangeOfTopic,
+  wholeStory,
 } from '../../../analysis/timeline/frames.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
+import { valuedSession } from '../../../analysis/timeline/valued-session.ts'
 import { wirePage } from '../../../analysis/wire/pages.ts'
 import { NS_PER_MS } from '../../../base/time-units.ts'
-import type { ChosenRange } from '../../../sharing/links/chosen-range.ts'
+import { type ChosenRange, isZoomed } from '../../../sharing/links/chosen-range.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { hasMainCable } from '../../../simulation/trace/networks.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
 import { forLayout, momentOf, type PictureRun } from '../../drawing/picture/moment.ts'
 import { axisOf, levelOf } from './level-view.ts'
 import { rangeOfStep } from './range.ts'
@@ -50,6 +53,28 @@ export function withoutAddedMarks(run: PictureRun): PictureRun {
   return { ...run, step: { ...step, show } }
 }
 
+/** A Sandbox's Timeline has the session's values, and a scenario's only what its figure is of. The Wire and the levels have all. */
+export function withOwnModel(run: PictureRun, { tab, timeRange }: Framing): PictureRun {
+  const { model, step } = run
+  const { hasValues, plan } = step?.show ?? {}
+  if (!hasValues || tab !== 'timeline') return run
+  const reduced = plan && step?.whole?.sessionOf(model, plan, isZoomed(timeRange))
+  return { ...run, model: reduced ?? valuedSession(model) }
+}
+
+/** The commands that an elastic axis of this width shows together. A saved figure grows until all have room. */
+export function togetherIn(
+  { model, cursor, step }: PictureRun,
+  width: number,
+): TimeRange | undefined {
+  const { plan, isSaved } = step?.show ?? {}
+  const whole = plan && wholeStory(model, plan, cursor.time, isSaved ? NONE : width)
+  const range = whole ?? framesWithRoom(model, cursor.time, width)
+  return range && plan
+    ? { ...range, from: Math.max(range.from, Math.min(plan.fromNs, range.to - 1)) }
+    : range
+}
+
 export function framed(given: PictureRun, { timeRange, isLive, sharedWidth }: Framing): FramedRun {
   const run = withoutAddedMarks(given)
   const { model, step, title, cursor, isReadOnly = false } = run
@@ -72,12 +97,15 @@ export function framed(given: PictureRun, { timeRange, isLive, sharedWidth }: Fr
     return { model, title, isReadOnly, cursor: to, step: { ...step, to } }
   }
   const topic = step?.show?.topic
-  const together = sharedWidth ? framesWithRoom(model, cursor.time, sharedWidth) : undefined
+  const { plan, isSaved } = step?.show ?? {}
+  const saved =
+    plan && isSaved ? { from: plan.fromNs, to: Math.max(cursor.time, plan.fromNs + 1) } : undefined
+  const together = saved ?? (sharedWidth ? togetherIn(run, sharedWidth) : undefined)
   const whole = topic ? rangeOfTopic(model, topic) : (together ?? frameAt(model, cursor.time))
   const liveFrame = isBuildAt(model, cursor.time) ? buildFrame : growingFrame
   const ofSession = isLive && !topic && !together ? liveFrame(whole, cursor.time) : undefined
   // With other users, no frame depends on when a command ends.
-  const growing = model.setup.otherUsers && !topic ? whole : ofSession
+  const growing = model.setup.otherUsers && !topic && !saved ? whole : ofSession
   const frame = growing ?? whole
   const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
   return {

@@ -62,22 +62,43 @@ function drawRepeats(plot: Plot, arrows: readonly TiedArrow[]): void {
   for (const arrow of arrows.slice(-MOST_LABELS)) addTarget(plot, arrow)
 }
 
+/** The `near` rays only keep each word off their own lines and signs. */
+function drawSigns(
+  { sketch, layers, moment }: Plot,
+  failed: readonly Ray[],
+  near: readonly Ray[],
+): void {
+  for (const ray of failed)
+    layers.from(ray.at, () => {
+      const others = near.map((each) => ({ ...each, fate: undefined }))
+      const covered = isToldByBar(moment, ray)
+        ? [boxAround(ray.tip, sketch.width, LABEL_HEIGHT)]
+        : []
+      if (failed.length <= MOST_FAILURES) drawFailures(sketch, moment, [ray, ...others], covered)
+      else if (ray.fate) drawFailure(sketch, ray.tip, ray.fate)
+    })
+}
+
 /**
  * Draws the lines, and returns a function that writes the labels once all lines are drawn.
  * The more messages there are, the less each gets. 25 arrows are 2 px thick, and may all have labels. 50 are thinner,
  * and only 8 of their bursts have labels. 100 are faint lines without heads, unless they are highlighted.
  */
 export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly Row[]): () => void {
-  const { sketch, layers, moment, axis, range } = plot
+  const { sketch, moment, axis, range } = plot
+  const { plan, isSaved } = moment.show
   const isClose = (axis.place(range.to) - axis.place(range.from)) * CLOSE_UP <= 1
   const repeats = (!isClose && axis.repeats) || new Set<number>()
   const all = tiedArrowsOf(plot, items, rows, repeats)
   const isRepeat = ({ at }: TiedArrow): boolean => repeats.has(at)
-  drawRepeats(plot, all.filter(isRepeat))
+  // In print, faint lines are a smear, and the first one's label counts them.
+  if (!isSaved) drawRepeats(plot, all.filter(isRepeat))
   const arrows = all.filter((arrow) => !isRepeat(arrow))
   const rays = arrows.flatMap((arrow) => arrow.rays)
   const bursts = burstsOf(moment, arrows)
-  const isCrowded = rays.length > MOST_ARROWS || bursts.length > MOST_LABELS
+  // A saved figure grows until each message has its room.
+  const hasAllRoom = isSaved && axis.isElastic
+  const isCrowded = !hasAllRoom && (rays.length > MOST_ARROWS || bursts.length > MOST_LABELS)
   const isTight = areTight(rows)
   // A level is about its messages, and has the room to name them.
   const areMany = arrows.length > FEW_ARROWS && !moment.show.inside
@@ -99,23 +120,16 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
   const signed = rays.filter((ray) => !ray.fate || failed.includes(ray))
   plot.signs.push(...failed.map(({ tip }) => boxAround(tip, 16, 14)))
   return () => {
-    for (const ray of failed)
-      layers.from(ray.at, () => {
-        // The other rays only keep the word off their own lines and signs.
-        const others = (isCrowded ? failed : signed).map((each) => ({ ...each, fate: undefined }))
-        const covered = isToldByBar(moment, ray)
-          ? [boxAround(ray.tip, sketch.width, LABEL_HEIGHT)]
-          : []
-        if (failed.length <= MOST_FAILURES) drawFailures(sketch, moment, [ray, ...others], covered)
-        else if (ray.fate) drawFailure(sketch, ray.tip, ray.fate)
-      })
+    drawSigns(plot, failed, isCrowded ? failed : signed)
     const isBrief = isTight && bursts.length * LONG_LABEL > plot.right - plot.left
     const labelling: Labelling = { rows, arrows, isBrief, placed: [], leaders: [], written: [] }
     // Each label of a session has its room before its arrow, which a later label must not take.
-    const areInTurn = !!moment.model.overview && axis.isElastic && most === MOST_LABELS
+    const areInTurn =
+      !!moment.model.overview && axis.isElastic && (hasAllRoom || most === MOST_LABELS)
+    const entries = plan?.struck ?? moment.show.history?.entries
     // A message that the step names or the user has struck, such as a dropped SET, is labelled first.
     const rank = (burst: readonly TiedArrow[]): number =>
-      burst.some(({ isSubject, at }) => isSubject || moment.show.history?.entries.includes(at))
+      burst.some(({ isSubject, at }) => isSubject || entries?.includes(at))
         ? Number.MAX_SAFE_INTEGER
         : burst[0]?.item.tone === 'muted'
           ? -1
@@ -123,7 +137,10 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
             (burst.length + (burst[0]?.repeats.length ?? 0))
     for (const [i, burst] of bursts.sort((a, b) => rank(b) - rank(a)).entries()) {
       const box =
-        burst.some(({ isSubject }) => isSubject && i < MOST_LABELS) ||
+        hasAllRoom ||
+        burst.some(
+          ({ isSubject, at }) => (isSubject || plan?.struck.includes(at)) && i < MOST_LABELS,
+        ) ||
         (i < most && (!isCrowded || burst.length > 1))
           ? labelBurst(plot, burst, labelling)
           : undefined

@@ -61,8 +61,10 @@ export function plotOf(
 ): Plot {
   const { trace } = moment.model
   const [left, right] = [x(range.from), x(range.to)]
+  // Without a playhead, a bar that stopped before the edge would seem to have ended.
+  const last = moment.show.isSaved ? range.to : 0
   const xOf = (record: RecordIndex, { prefix, time }: Now = moment): number =>
-    clamp(x(record < prefix ? trace.time(record) : time), left, right)
+    clamp(x(record < prefix ? trace.time(record) : Math.max(time, last)), left, right)
   const past = { from: range.from, to: Math.min(range.to, moment.time) }
   const layers = new Layers(sketch, moment)
   return {

@@ -65,7 +65,7 @@ function repeatsWithin(
   )
   const attempts = kinds.flatMap((alike) => alike.slice(1))
   const subjects = new Set([
-    ...(show.history?.entries ?? []),
+    ...(show.plan?.struck ?? show.history?.entries ?? []),
     ...[...highlighted.values()].flatMap(([first]) => first?.at ?? []),
     ...(show.additions ?? []).flatMap(({ at, tone }) => (tone === 'timer' ? [] : at)),
   ])
@@ -89,6 +89,7 @@ function repeatsWithin(
   const news = new Set(
     messages.filter((item) => !repeats.has(item)).flatMap(({ at, request }) => [at, request]),
   )
+  for (const at of show.plan?.struck ?? []) news.add(at)
   return new Set([...repeats].map(({ at }) => at).filter((at) => !news.has(at)))
 }
 

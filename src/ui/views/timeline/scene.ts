@@ -7,7 +7,7 @@ import { isZoomed } from '../../../sharing/links/chosen-range.ts'
 import { highlightLabels } from '../../drawing/picture/label-highlights.ts'
 import { keepLast } from '../../drawing/picture/last-scene.ts'
 import type { PictureRun } from '../../drawing/picture/moment.ts'
-import { withBeside } from '../../drawing/picture/moment.ts'
+import { momentOf, withBeside } from '../../drawing/picture/moment.ts'
 import type { Panel, Size } from '../../drawing/picture/scene.ts'
 import { Sketch } from '../../drawing/picture/sketch.ts'
 import { textWidth } from '../../drawing/picture/text.ts'
@@ -25,7 +25,7 @@ import {
 import { anchor } from './cause-anchor.ts'
 import { drawRows } from './draw-rows.ts'
 import { drawWire } from './draw-wire.ts'
-import { type FramedRun, fitted, framed, paged } from './framing.ts'
+import { type FramedRun, fitted, framed, paged, withOwnModel } from './framing.ts'
 import type { Drawing, Now } from './layers.ts'
 import { noteLeftOut } from './left-out.ts'
 import { levelOf } from './level-view.ts'
@@ -48,12 +48,15 @@ const LEAST_WIRE_HEIGHT = 200
 const WIRE_MARGINS = 100
 /** In a chart of 1,000 px, labels of 14 px then become as large as the Diagram's, which have 20. */
 const PRESENTED_WIDTH = 700
+const LEAST_STORY_HEIGHT = 250
 const NO_AXES: readonly Axis[] = []
 
 export interface TimelinePanel extends Panel {
   readonly rows: readonly Row[]
   /** How many of the layers are not events. */
   readonly background: number
+  /** What stands below a scenario's chart. */
+  readonly ending?: Sketch | undefined
   /** Where its axis is. */
   readonly top: number
   /** The parts of `sketch`. The first holds the axis. */
@@ -94,7 +97,9 @@ function draw(run: LaidOut, { width, height }: Size, left: number): Plot {
   }
   if (isWire) drawWire(plot, whole, top, bottom, run.level)
   else drawRows(plot, rows, messages, top, bottom)
-  noteLeftOut(plot, run.leftOut ?? [], rows)
+  // A scenario has one line for all that it omits.
+  if (!moment.show.plan && !moment.show.isSaved) noteLeftOut(plot, run.leftOut ?? [], rows)
+  sketch.isPartial ||= !!moment.show.isSaved && !!axis.isSqueezed
   return plot
 }
 
@@ -128,6 +133,7 @@ function joined({ sketch: whole }: Plot, layers: TimelinePanel['layers'], { pref
   }
   for (const [record, tip] of whole.tips) if (record < prefix) sketch.tips.set(record, tip)
   sketch.signs.push(...whole.signs)
+  sketch.isPartial = whole.isPartial
   // The arrow keys then go through the events in the order of time.
   sketch.targets.sort((a, b) => (a.record ?? 0) - (b.record ?? 0))
   return sketch
@@ -199,9 +205,10 @@ function layouts(): (
   let changes = 0
   return (runs, size, { timeRange: chosen, ...settings }) => {
     const frame = (layout: Layout): FramedRun[] =>
-      runs.map((run) =>
-        (layout.fitsRun ? fitted : paged)(framed(run, layout), layout, run.cursor.time),
-      )
+      runs.map((run) => {
+        const own = framed(withOwnModel(run, layout), layout)
+        return (layout.fitsRun ? fitted : paged)(own, layout, run.cursor.time)
+      })
     const framing = { ...settings, timeRange: chosen }
     const isTogether = !settings.isToScale && isSmallSession(runs, framing, size.width)
     const isElastic =
@@ -224,18 +231,33 @@ function layouts(): (
   }
 }
 
+function endingOf(run: PictureRun, width: number): Sketch | undefined {
+  const { step } = run
+  return step?.show?.hasValues ? step.whole?.ending(momentOf(run, step), width, false) : undefined
+}
+
+/** In a low box, the chart keeps its height, and the ending is reached by scrolling. */
+const sizeAbove = (ending: Sketch | undefined, { width, height }: Size): Size => ({
+  width,
+  height: Math.max(height - (ending?.height ?? 0), LEAST_STORY_HEIGHT),
+})
+
 /** Returns a function that draws the runs at their cursors. */
 export function timelineScenes(): (
   runs: readonly PictureRun[],
   size: Size,
   settings: Settings,
 ) => TimelineScene {
-  const layOutAt = layouts()
+  const [layOutAt, layOutSecond] = [layouts(), layouts()]
   return (runs, { width, height }, settings) => {
-    const all = layOutAt(withBeside(runs), { width, height: height / runs.length }, settings).slice(
-      0,
-      runs.length,
-    )
+    const size = { width, height: height / runs.length }
+    const endings = runs.map((run) => (settings.hasEndings ? endingOf(run, width) : undefined))
+    // The runs of a scenario have their own instants, and each is drawn as it would be alone.
+    const all = endings[0]
+      ? runs.flatMap((run, i) =>
+          (i ? layOutSecond : layOutAt)([run], sizeAbove(endings[i], size), settings),
+        )
+      : layOutAt(withBeside(runs), size, settings).slice(0, runs.length)
     let y = 0
     const panels = all.map(({ run: { title, isWire, rows }, plotAt }, i) => {
       const { model, cursor, causes = [] } = runs[i] as PictureRun
@@ -256,10 +278,13 @@ export function timelineScenes(): (
       const name = [title, isWire ? 'Signals on the cable' : 'Events over time']
         .filter(Boolean)
         .join(': ')
-      y += sketch.height
-      const place = { comparedRun: i === 0 ? 1 : 2, x: 0, y: y - sketch.height, scale: 1 } as const
+      const place = { comparedRun: i === 0 ? 1 : 2, x: 0, y, scale: 1 } as const
+      const ending = endings[i]
+      y += sketch.height + (ending?.height ?? 0)
+      sketch.drawn.push(...(ending?.drawn ?? []))
       return {
         ...place,
+        ending,
         name,
         sketch,
         rows,

@@ -116,6 +116,8 @@ function heightsIn(view: View): HeightsByKind {
 /** The machines that have no arrow, bar or mark during the command. Before the first command, all wait for their part. */
 function idleIn(view: View): Set<LessonNode> {
   const { whole, moment } = view
+  // A saved figure has no idle machine, unless its text names one.
+  if (moment.show.isSaved) return new Set()
   const items = [whole.overview ?? whole.unfolded, moment.model.unfolded].flatMap((each) =>
     spansIn(whole.trace, each, commandRange(view), NONE),
   )
@@ -190,6 +192,9 @@ function networkRows(view: View): Planned[] {
     const spans = partitions.spans.all.filter(({ at }) => own.some((cut) => cut.at === at))
     return trackOf(partitions.name, spans, partitions.lookOf)
   }
+  // A scenario needs a network's row only to name its partitions.
+  if (view.moment.show.plan)
+    return isUsed(view, partitions) ? [trackRow(view, 'Network', partitions, NETWORK)] : []
   return networks.map((network, i) => ({
     heights: NETWORK,
     fill: () => ({
@@ -209,7 +214,8 @@ function ownRow(view: View, heights: HeightsByKind, node: LessonNode, count: num
   const fill = (height: number): Unplaced => {
     // One filled bar would hide another.
     const levels = kind === 'pool' ? Infinity : levelsIn(height)
-    const commands = view.isOwn && height >= WITH_COMMANDS && commandBarsOf(view.whole)(node)
+    const hasBars = view.isOwn && !view.moment.show.plan && height >= WITH_COMMANDS
+    const commands = hasBars && commandBarsOf(view.whole)(node)
     const extras = commands
       ? spansIn(view.whole.trace, commands.spans, view.range, NONE).map(
           (bar) => [bar, commands] as const,
@@ -290,11 +296,15 @@ function rowsOfSpeakers(
     ...ownRow(view, WITH_SPEAKERS, node, 1),
     ...(idle.has(node) && { heights: THIN }),
   }))
+  const [pool, servers] = [shown.filter(isOf('pool')), shown.filter((node) => !isOf('pool')(node))]
+  // Where no processor takes part in a scenario, the servers stand between their clients.
+  const [inner, outer] =
+    view.moment.show.plan && pool.length === 0 ? [servers, []] : [pool, servers]
   return [
     ...(first ? [first] : []),
-    ...rowsFor(shown.filter(isOf('pool'))),
+    ...rowsFor(inner),
     ...later,
-    ...rowsFor(shown.filter((node) => !isOf('pool')(node))),
+    ...rowsFor(outer),
     ...(others.length > 0 ? [idleRow(view, others)] : []),
   ]
 }

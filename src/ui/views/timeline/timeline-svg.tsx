@@ -134,6 +134,11 @@ export function TimelineSvg({
                 {shapesOf(panel.layers.slice(panel.background), largestType)}
               </g>
             </g>
+            {panel.ending ? (
+              <g transform={`translate(0 ${panel.sketch.height})`}>
+                <Shapes sketch={panel.ending} />
+              </g>
+            ) : null}
             <KeptTargets
               isReadOnly={runs[i]?.isReadOnly}
               panel={panel}

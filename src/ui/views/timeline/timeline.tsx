@@ -52,6 +52,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
   const settings = {
     ...pageSettings(store.getState()),
     tab,
+    hasEndings: tab === 'timeline',
     timeRange: useApp((s) => s.timeRange),
     unfolded: useApp((s) => s.unfolded),
     lanesFirst: useApp((s) => s.document?.view?.lanesFirst),

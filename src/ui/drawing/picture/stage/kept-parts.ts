@@ -43,7 +43,7 @@ export function machineVersion(moment: Moment, node: LessonNode): unknown[] | un
     return playback === 'paced' ? Math.ceil(steps * part) / steps : part
   })
   const patterns = highlights.patterns.join('\n')
-  return [changesSoFar(moment, node), show.inside, patterns, playback, ...progress]
+  return [changesSoFar(moment, node), show.inside, show.hasValues, patterns, playback, ...progress]
 }
 
 /** The headings and the groups' outlines are kept only while a session plays. */

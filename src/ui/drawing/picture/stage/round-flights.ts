@@ -2,6 +2,7 @@
 
 import { partitionsAt } from '../../../../analysis/lesson/cable.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
+import { withValue } from '../../../../analysis/lesson/session-values.ts'
 import { type LabelledRound, labelledRounds } from '../../../../analysis/sandbox/labelled-rounds.ts'
 import { clamp } from '../../../../base/arithmetic.ts'
 import { NS_PER_MS } from '../../../../base/time-units.ts'
@@ -15,7 +16,10 @@ const MOST_NAMED = 5
 /** The sign of a failure fades in this time, which takes about a second to watch. */
 const FADE_NS = 200 * NS_PER_MS
 
-function textOf({ label, messages }: LabelledRound): string {
+function textOf({ model, show }: Moment, { label: usual, messages }: LabelledRound): string {
+  const [first] = messages
+  const valued = show.hasValues && first && !first.dashed ? withValue(model, first) : first
+  const label = valued && valued !== first ? valued.label : usual
   const names = new Set(messages.flatMap(({ arrivals }) => arrivals.map(({ to }) => to.name)))
   return `${label} → ${names.size > MOST_NAMED ? `${names.size} machines` : [...names].join(', ')}`
 }
@@ -48,7 +52,10 @@ function flightsOfRound(moment: Moment, layout: StageLayout, round: LabelledRoun
     .flatMap((item) => copiesOf(moment, layout, item))
     .map((flight) => (flight.fate ? { ...flight, opacity: opacityOf(moment, flight) } : flight))
   if (round.end < prefix) return withOneSign(flights).filter(({ opacity = 0 }) => opacity > 0)
-  return flights.map((flight, i) => ({ ...flight, roundLabel: i === 0 ? textOf(round) : '' }))
+  return flights.map((flight, i) => ({
+    ...flight,
+    roundLabel: i === 0 ? textOf(moment, round) : '',
+  }))
 }
 
 /** A paused picture has the quiet messages too, because there is time to read them. */

@@ -63,7 +63,7 @@ export function stateOf(
 ): State | undefined {
   const [{ trace, setup }, { node, match }] = [model, view]
   const asValue = (chip: Chip): Value => ({
-    text: chipText(chip),
+    text: (show.hasValues && typeof chip === 'object' && chip.withValue) || chipText(chip),
     tone: chipTone(chip),
     matches: [name, chipText(chip)].flatMap(match),
   })

@@ -31,11 +31,17 @@ const isWhole = ({ sketch }: Panel): boolean =>
   sketch.problems.length === 0 &&
   !sketch.targets.some(({ type }) => type === 'scroll')
 
+/** A row of bars needs half the height of a lane, and so does a scenario's outcome. */
+const rowsOfTimeline = ({ drawn, rows }: Sketch): number =>
+  sum(
+    drawn.map((each) => (each.type === 'timeline' ? (each.rows.length + rows.length + 1) / 2 : 0)),
+  )
+
 function heightOf(runs: readonly PictureRun[]): number {
   const panels = sceneOf(runs, undefined, { ...TRIAL, height: runs.length * TRIAL.height })
   const lanes = Math.max(
     2,
-    ...panels.map(({ sketch }) => sketch.lanes.length || sketch.rows.length),
+    ...panels.map(({ sketch }) => sketch.lanes.length || rowsOfTimeline(sketch)),
   )
   return sum(runs.map(({ title }) => (title ? TITLE : 0) + DIAGRAM_CHROME + lanes * LANE_HEIGHT))
 }

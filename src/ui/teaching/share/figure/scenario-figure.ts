@@ -42,7 +42,7 @@ function pictureOf(
     other && describeValues(document, differingValues(document, run.inputs, other.inputs))
   const step = runsShell(document) ? { to: cursor } : sandboxStep(document, run, cursor)
   const figures = step.figures?.includes('sequence') ? ['sequence'] : step.figures
-  const show = { ...step.show, cards: false, isSaved: true }
+  const show = { ...step.show, cards: false, isSaved: true, hasValues: true }
   const plain: PictureRun = {
     model: run.model,
     cursor,

@@ -1,0 +1,138 @@
+/** What the session's messages carry, and what its machines have, for the Timeline of a Sandbox or a scenario. */
+import type { Lesson, LessonRecord, Packet, RecordIndex } from '../../../analysis/api.ts'
+import { groupBy, NONE } from '../../../analysis/api.ts'
+import type { MessageFields } from '../../../analysis/lesson/message-fields.ts'
+import type { HeldValue, SessionValues } from '../../../analysis/lesson/session-values.ts'
+import { byRecord } from '../../../analysis/lesson/sorted.ts'
+import {
+  bodyAt,
+  type CarriedFile,
+  committedContents,
+  type StagedBody,
+  shortContentsOf,
+  shortOutputOf,
+} from './file-contents.ts'
+import { isRefusal } from './message-names.ts'
+import { lossesOf, newVersionsOf, replicasDiffer, whileServing } from './replica-chips.ts'
+import { type Named, type Round, roundsOf } from './rounds.ts'
+import { HOUSEKEEPING, ROUTINE_REPLY } from './summary.ts'
+import { transactionFinder } from './transactions.ts'
+import { baseName, commandOf, failuresOf } from './work.ts'
+
+/** The files in a message. A reply is asked only if it succeeds, because that of a failure has another body. */
+function filesIn(lesson: Lesson, { sent, type, request, code }: Packet): readonly CarriedFile[] {
+  if (type === 'SEND' && request === 'stage') return bodyAt<StagedBody>(lesson, sent)?.writes ?? []
+  const isAnswer = type === 'REPLY' && code === 'ok' && /^(read|fetch) entry$/.test(request)
+  const file = isAnswer
+    ? bodyAt<{ value: CarriedFile }>(lesson, sent)?.value
+    : type === 'SEND' && request === 'install' && bodyAt<CarriedFile>(lesson, sent)
+  return file ? [file] : []
+}
+
+/** A WRITE of several files keeps its label, which counts them. */
+function fieldsOf(lesson: Lesson, packet: Packet): Partial<MessageFields> | undefined {
+  const [file, other] = filesIn(lesson, packet)
+  const value = file && !other && shortContentsOf(file)
+  if (file?.type === 'absent' && packet.isReply)
+    return { name: 'NO FILE', subject: baseName(file.path) }
+  if (!value) return undefined
+  const differs = packet.request !== 'stage' && replicasDiffer(lesson)(file.path, packet.sent)
+  return { subject: baseName(file.path), value, note: differs ? ` (v${file.version})` : undefined }
+}
+
+function storedValues(lesson: Lesson): HeldValue[] {
+  const isServing = whileServing(lesson)
+  const stored = newVersionsOf(lesson).filter(({ path }) => !path.endsWith('/'))
+  return [...groupBy(stored, ({ host, path }) => `${host} ${path}`).values()].flatMap((own) =>
+    own.map((record, i): HeldValue => {
+      const { host, path, version } = record
+      // The first files are there from the start.
+      const at = isServing(record) || i > 0 ? record.index : 0
+      const [name, value] = [baseName(path), committedContents(lesson)(path, version)]
+      const note = value && replicasDiffer(lesson)(path, at) ? ` (v${version})` : ''
+      const forms = value
+        ? [`${name} = ${value}${note}`, value + note, value]
+        : version > 0
+          ? [`${name} v${version}`, `v${version}`]
+          : [`no ${name}`]
+      const loss = lossesOf(lesson).find((each) => each.host === host && each.index > at)
+      const until = Math.min(own[i + 1]?.index ?? NONE, loss?.index ?? NONE)
+      return { at, host, forms, tone: 'strong', file: { path, until } }
+    }),
+  )
+}
+
+const takenTexts = (lesson: Lesson): HeldValue[] =>
+  lesson
+    .records('textReceived')
+    .map(({ index: at, host, text }) => ({ at, host, forms: [text], tone: 'group' }))
+
+/** A command that finds no quorum or a locked file has a mark already. */
+function resultOf(lesson: Lesson, ended: LessonRecord<'commandEnded'>): HeldValue[] {
+  const { trace } = lesson
+  const { index: at, host, command, status } = ended
+  const output = shortOutputOf(trace, command)
+  if (status === 0 && output) {
+    const isRead = lesson
+      .records('quorumReadEnded')
+      .filter(({ entity, index }) => index < at && commandOf(trace, entity, index) === command)
+      .some(({ path, version }) => committedContents(lesson)(path, version) === output)
+    return [{ at, host, forms: isRead ? [`reads ${output}`, output] : [output], tone: 'reply' }]
+  }
+  const failure = failuresOf(trace).findLast((each) => each.command === command)
+  return status !== 0 && failure?.word === 'conflict'
+    ? [{ at, host, forms: ['aborts: conflict', 'aborts'], tone: 'loss' }]
+    : []
+}
+
+/** A search that any machine answers has done its job, whoever has missed it. */
+const isSmooth = (exchange: readonly Named[]): boolean =>
+  (!!exchange[0]?.isMulticast && exchange.some(({ isReply }) => isReply)) ||
+  exchange.every(
+    (each) =>
+      !each.isRetransmission && !isRefusal(each) && each.arrivals.every(({ lost }) => !lost),
+  )
+
+/** Returns a function that gives the kind of a routine message. Where anything goes wrong, the whole exchange matters. */
+function routineNamer(
+  lesson: Lesson,
+): (round: Round, exchange: readonly Named[], packet: Named) => string | undefined {
+  const transactionOf = transactionFinder(lesson.trace)
+  const directories = new Set(lesson.records('replicaStored').map(({ path }) => path))
+  // Before it writes a file, a command checks the directory and the file's version.
+  const preparesWrite = ({ kind, first }: Round): boolean => {
+    const transaction = kind === 'READ' ? transactionOf(first) : undefined
+    if (!transaction || transaction.stale) return false
+    const path = bodyAt<string>(lesson, first.sent) ?? ''
+    const isWritten = !transaction.isExplicit && transaction.paths.includes(path)
+    return isWritten || path === '/' || directories.has(`${path}/`)
+  }
+  return (round, exchange, packet) => {
+    if (!isSmooth(exchange)) return undefined
+    if (preparesWrite(round)) return 'the reads that prepare a write'
+    const isRoutineReply = packet.isReply && ROUTINE_REPLY.test(packet.fields.name)
+    if (HOUSEKEEPING.test(round.kind))
+      return !packet.isReply || isRoutineReply ? round.kind : undefined
+    return isRoutineReply ? 'acknowledgements' : undefined
+  }
+}
+
+export function sessionValues(lesson: Lesson): SessionValues {
+  const carried = new Map<RecordIndex, Partial<MessageFields>>()
+  const answers: typeof carried = new Map()
+  const [paths, routine] = [new Map<RecordIndex, string[]>(), new Map<RecordIndex, string>()]
+  const routineKindOf = routineNamer(lesson)
+  for (const round of roundsOf(lesson))
+    for (const exchange of round.exchanges)
+      for (const packet of exchange) {
+        const [fields, kind] = [fieldsOf(lesson, packet), routineKindOf(round, exchange, packet)]
+        const own = filesIn(lesson, packet).map(({ path }) => path)
+        if (own.length > 0) paths.set(packet.sent, own)
+        if (fields) carried.set(packet.sent, fields)
+        if (fields?.value && packet.isReply) answers.set(round.first.sent, fields)
+        if (kind) routine.set(packet.sent, kind)
+      }
+  const results = lesson.records('commandEnded').flatMap((each) => resultOf(lesson, each))
+  const held = [...storedValues(lesson), ...takenTexts(lesson), ...results].sort(byRecord)
+  return { carried, answers, paths, routine, held }
+}
