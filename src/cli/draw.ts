@@ -70,7 +70,8 @@ export async function draw(argv: readonly string[]): Promise<Printed> {
   if (absences.length > 0) throw new BadInput(absences.join(' '))
   const runs: FigureRun[] = []
   for (const resolved of compared ? [main, compared] : [main]) {
-    const run = await recordRun(document, resolved.inputs)
+    const setupEndNs = file.setupEndNs(resolved)
+    const run = await recordRun(document, resolved.inputs, undefined, undefined, { setupEndNs })
     runs.push({ run, resolved, cursor: { time: resolved.endNs, ordinal: -1 } })
   }
   const title = parseText(text).title?.text ?? ''

@@ -1,8 +1,10 @@
 /** A scenario's text as `--file`. The resolver loads on demand, because it needs the systems' descriptions. */
+
 import { basename } from 'node:path'
 import { NS_PER_MS } from '../base/time-units.ts'
 import type { TextMemory } from '../many-runs/text/memory.ts'
 import type { Resolution, ResolveOptions } from '../many-runs/text/resolve.ts'
+import { setupEndNs } from '../many-runs/text/results/setup-end.ts'
 import { runsShell } from '../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import { gallery, libraryDocument } from '../scenario/registry/catalogue.ts'
@@ -48,10 +50,15 @@ export class TextFile {
     throw new BadInput(resolution.problems.map(({ sentence }) => sentence).join(' '))
   }
 
+  setupEndNs(resolved: ResolvedRun): number {
+    return setupEndNs(parseText(this.text, runsShell(this.document)), resolved)
+  }
+
   /** The fields of `sim run`. `inputs` begin with those of `resolved`, and may have further faults. */
   async report(resolved: ResolvedRun, inputs: RunInputs): Promise<object> {
     const { lineResults } = await import('../many-runs/text/results/line-results.ts')
-    const run = await (await this.remembered()).runOf(this.document, inputs)
+    const memory = await this.remembered()
+    const run = await memory.runOf(this.document, inputs, undefined, this.setupEndNs(resolved))
     const { steps } = parseText(this.text, runsShell(this.document))
     const lines = lineResults(run, run.model, resolved, steps)().map(
       ({ state, words, note }, i) => {

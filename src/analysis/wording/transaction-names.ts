@@ -14,6 +14,9 @@ const idsOf = cached(
     new Set(recordsOf(trace, ['change:branchState']).map(({ name }) => name)),
 )
 
+/** The transactions of a scenario's setup are `T0`, `T0#2` and so on, so that its figure begins with `T1`. */
+export const OF_SETUP = 'T0'
+
 /** The first few of `T1`, `T2` and so on that are not taken. */
 function freeNumbers(count: number, isTaken: (name: string) => boolean): string[] {
   const names: string[] = []
@@ -34,7 +37,13 @@ export const wholeTransactionNames = cached((trace: Trace): ReadonlyMap<EntityId
       .map(({ name }) => name),
   ).size
   const names = freeNumbers(earlier + asked.length, (name) => idsOf(trace).has(name))
-  return new Map(asked.map(({ entity }, i) => [entity, names[earlier + i] as string]))
+  const inSetup = asked.filter(({ time }) => time < trace.setupEndNs).length
+  return new Map(
+    asked.map(({ entity }, i) => [
+      entity,
+      i < inSetup ? OF_SETUP : (names[earlier + i - inSetup] as string),
+    ]),
+  )
 })
 
 /** By id. A name that is used again becomes `T#2`. */

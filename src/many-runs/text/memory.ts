@@ -23,12 +23,13 @@ export class TextMemory {
     document: ScenarioDocument,
     inputs: RunInputs,
     beforeRun?: BeforeRun,
+    setupEndNs = 0,
   ): Promise<ExplainedRun> {
-    const key = JSON.stringify(inputs)
+    const key = JSON.stringify([inputs, setupEndNs])
     let run = this.runs.get(key)
     if (!run) {
       await beforeRun?.()
-      run = await recordRun(document, inputs, undefined, undefined, { isBare: true })
+      run = await recordRun(document, inputs, undefined, undefined, { isBare: true, setupEndNs })
     }
     this.runs.set(key, run)
     // Together they take no more memory than the longest run that is allowed.

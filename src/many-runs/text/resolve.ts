@@ -189,6 +189,8 @@ async function placeAll(reading: Reading, placer: Placer): Promise<void> {
   const { steps } = reading.parsed
   for (const [i, step] of steps.entries()) {
     await blaming(reading, steps[i - 1], placer.place(i))
+    if (i > 0 && i === steps.findLastIndex(({ isSetup }) => isSetup) + 1)
+      reading.runs.setupEndNs = placer.lines[i]?.ns ?? 0
     if ((placer.lines[i]?.ns ?? 0) > placer.system.lastNs)
       refuse(reading, step.line, tooLate(placer.system.lastNs))
   }

@@ -25,6 +25,8 @@ export class TextRuns {
   readonly document: ScenarioDocument
   /** The inputs without any line. */
   readonly empty: RunInputs
+  /** It is known once the line after the setup has been placed. Later lines then name transactions as the figure does. */
+  setupEndNs = 0
   private readonly memory: TextMemory
   private readonly beforeRun: BeforeRun | undefined
 
@@ -62,6 +64,7 @@ export class TextRuns {
         this.document,
         this.inputsOf(past, seconds),
         this.beforeRun,
+        this.setupEndNs,
       )
       const { endReason, simulatedNs } = run.summary
       if (simulatedNs < past.latestNs && !['time', 'quiescent'].includes(endReason))
@@ -80,7 +83,7 @@ export class TextRuns {
     read: (run: ExplainedRun) => Answer,
     needsMore?: (answer: Answer, run: ExplainedRun, secondsAhead: number) => boolean,
   ): Promise<Answer> {
-    return this.memory.recall([this.inputsOf(past), question], async () =>
+    return this.memory.recall([this.inputsOf(past), this.setupEndNs, question], async () =>
       read(await this.runOf(past, (run, seconds) => needsMore?.(read(run), run, seconds) ?? false)),
     )
   }

@@ -18,9 +18,13 @@ export async function recordRun(
   inputs: RunInputs,
   eventsMax?: number,
   onProgress?: () => void,
-  options?: Pick<RunOptions, 'untilNs' | 'isBare'>,
+  {
+    setupEndNs = 0,
+    ...options
+  }: Pick<RunOptions, 'untilNs' | 'isBare'> & { setupEndNs?: number } = {},
 ): Promise<ExplainedRun> {
   const trace = new Trace()
+  trace.setupEndNs = setupEndNs
   const setups: RunSetup[] = []
   const summary = runScenario(
     document,

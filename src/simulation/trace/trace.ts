@@ -44,6 +44,8 @@ export class Trace {
   isWhole = false
   /** Null until all of the run has arrived. */
   notes: Notes | null = null
+  /** Transactions are numbered from here on, after a scenario's setup. It is no part of the run, and is set before any name is read. */
+  setupEndNs = 0
   private readonly chunks: Columns[] = []
   private readonly entities = new NamedEntities()
   private readonly strings: string[] = []

@@ -22,20 +22,12 @@ import { targetOf } from './instants.ts'
 import { endingOf, type PlannedRun } from './outcome.ts'
 import { describeValues } from './parameter-values.ts'
 import { wordsOf } from './phrase-words.ts'
+import { earliestNs, setupEndNs } from './setup-end.ts'
 
 export interface PlanOptions {
   /** A saved figure omits the idle machines, on which nobody can click there. */
   readonly isSaved?: boolean | undefined
 }
-
-/** The instant of the first line after the last `setup` line, or 0 if there is no such line. */
-export function setupEndNs({ steps }: ParsedText, resolved: ResolvedRun): number {
-  const first = steps.findLastIndex(({ isSetup }) => isSetup) + 1
-  return first > 0 ? earliestNs(resolved, first) : 0
-}
-
-const earliestNs = ({ lines, endNs }: ResolvedRun, first: number): number =>
-  Math.min(endNs, ...lines.slice(first).flatMap(({ ns, missing }) => (missing ? [] : ns)))
 
 /** An author who begins with a wait wants to show what the machines do by themselves. */
 function firstDrawnNs(parsed: ParsedText, resolved: ResolvedRun): number {

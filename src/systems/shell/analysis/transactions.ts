@@ -8,7 +8,7 @@ import type {
   Trace,
 } from '../../../analysis/api.ts'
 import { cached, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
-import { withRetry } from '../../../analysis/wording/transaction-names.ts'
+import { OF_SETUP, withRetry } from '../../../analysis/wording/transaction-names.ts'
 import { isDeletion } from './deletions.ts'
 import { baseName, commandOf, commandTopic, listOrCount } from './work.ts'
 
@@ -68,6 +68,8 @@ class Reader {
   readonly all: Transaction[] = []
   readonly byId = new Map<string, Transaction>()
   private readonly trace: Trace
+  /** How many of them a scenario's setup has begun. */
+  private inSetup = 0
   /** By process: the transaction that it may still continue. */
   private readonly current = new Map<EntityId, Transaction>()
   /** By process: what it has read outside an explicit transaction. */
@@ -77,11 +79,17 @@ class Reader {
     this.trace = trace
   }
 
+  private nextName(from: RecordIndex): string {
+    const { trace, all } = this
+    if (trace.time(from) >= trace.setupEndNs) return `T${all.length - this.inSetup + 1}`
+    return ++this.inSetup > 1 ? `${OF_SETUP}#${this.inSetup}` : OF_SETUP
+  }
+
   private open({ entity, host, index }: Relevant, isExplicit: boolean): Transaction {
     const { from = index, reads = [] } = this.reading.get(entity) ?? {}
     const number = this.all.length + 1
     const transaction = {
-      name: `T${number}`,
+      name: this.nextName(from),
       topic: `transaction ${number}`,
       command: commandOf(this.trace, entity, index),
       process: entity,

@@ -8,6 +8,8 @@ import { type Box, boxAround, overlap, type Point } from './sketch.ts'
 export interface Lane {
   readonly machine: string
   readonly y: number
+  /** It belongs to a row of a wrapped diagram that the cursor has left. */
+  readonly isPast?: boolean
   /** How far its marks reach below it. */
   readonly depth: number
   /** The same for the event at a place that `xOf` has given, where events differ in size. */
@@ -50,6 +52,7 @@ function lanesOfPanel(
     return {
       machine,
       y: panel.y + y * scale,
+      isPast: !!sketch.range && !Number.isFinite(sketch.playhead),
       depth: LANE_DEPTH * scale,
       depthAt: (x) =>
         scale *

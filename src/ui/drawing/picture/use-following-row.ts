@@ -11,10 +11,14 @@ export function useFollowingRow(
 ): void {
   const plan = run?.step?.show?.plan
   const row = panels.findIndex(({ sketch }) => sketch.range && Number.isFinite(sketch.playhead))
+  const isLast = !panels[row]?.sketch.range?.continuesBelow
   const last = useRef({ plan, row })
   useEffect(() => {
-    if (plan && plan === last.current.plan && row !== last.current.row)
-      picture.current?.querySelectorAll(':scope > g')[row]?.scrollIntoView({ block: 'nearest' })
+    const drawn = [...(picture.current?.querySelectorAll(':scope > g') ?? [])]
+    const isNewRow = plan && plan === last.current.plan && row !== last.current.row && row >= 0
+    // The outcome follows the last row.
+    for (const each of isNewRow ? drawn.slice(row, row + (isLast ? 2 : 1)).reverse() : [])
+      each.scrollIntoView({ block: 'nearest' })
     last.current = { plan, row }
-  }, [picture, plan, row])
+  }, [picture, plan, row, isLast])
 }

@@ -52,8 +52,13 @@ const WHOLE_FIGURE: WholeFigure = {
   sizeOf,
   addDiagram: addWholeDiagram,
   sessionOf: scenarioSession,
-  ending: ({ show: { plan }, time }, width, isDiagram) =>
-    plan && drawEnding(width, plan, { time, ordinal: -1 }, isDiagram ? 'Not to scale.' : ''),
+  ending({ show: { plan }, time, figures }, width, isDiagram) {
+    if (!plan) return undefined
+    // A system's own figure, such as a ring, omits nothing.
+    const note = figures?.includes('sequence') === false ? '' : plan.note
+    const scale = isDiagram ? 'Not to scale.' : ''
+    return drawEnding(width, { ...plan, note }, { time, ordinal: -1 }, scale)
+  },
 }
 
 /** The run as its plan has it. `number` is its place among compared runs. */

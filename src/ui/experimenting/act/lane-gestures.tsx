@@ -42,14 +42,14 @@ function Gestures({ svg, run, panels = [], lanes }: Props): ReactElement {
   const pointing = new Pointing(store, run, panels, lanes)
   const { at, from = at, isDrag } = usePointer(svg, pointing, byHand) ?? {}
   const lane = from && pointing.laneAt(from)
-  const chosen =
-    menu?.isOnLane &&
-    lanes.find(
-      ({ machine, right }) => machine === menu.subject?.entity && (menu.mark ?? 0) <= right,
-    )
-  const mark =
-    chosen &&
-    (menu.mark ?? chosen.xOf(model.trace.prefix({ time: menu.time, ordinal: -1 }), menu.time))
+  const xOfMenu = (each: Lane): number | undefined =>
+    menu ? each.xOf(model.trace.prefix({ time: menu.time, ordinal: -1 }), menu.time) : undefined
+  const own = lanes.filter(
+    ({ machine, right }) =>
+      menu?.isOnLane && machine === menu.subject?.entity && (menu.mark ?? 0) <= right,
+  )
+  const chosen = own.find((each) => !each.isPast || xOfMenu(each) !== undefined)
+  const mark = chosen && (menu?.mark ?? xOfMenu(chosen))
   const preview = (from: Point, at: Point): ReactElement | null => {
     const { head, delay, moved, to, offers } = pointing.dragOf(from, at)
     const words = lane && instantWords(model, lane.machine, pointing.timeAt(lane, at[0]))
@@ -90,7 +90,7 @@ function Gestures({ svg, run, panels = [], lanes }: Props): ReactElement {
           d={`M${x + width / 2} ${y}l${width / 2} ${height / 2}L${x + width / 2} ${y + height}L${x} ${y + height / 2}z`}
         />
       ))}
-      {(byHand ? lanes : []).map((each) => (
+      {(byHand ? lanes.filter(({ isPast }) => !isPast) : []).map((each) => (
         <AddButton key={each.y} lane={each} onPress={() => addTo(each)} />
       ))}
       {chosen && mark ? draw([mark, chosen.y]) : null}

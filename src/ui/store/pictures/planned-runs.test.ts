@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { scenarioTab } from '../../../testing/page/scenario-author.ts'
 import { emptyBrowser } from '../../../testing/page/teacher-walk.ts'
+import { resolvedText } from '../../../testing/runs/resolved-text.ts'
+import { editText } from '../../authoring/scenario-text/editing.ts'
 import { keptSize } from '../../drawing/picture/kept-size.ts'
 import { sizeBeforeZoom } from '../../drawing/picture/legible-height.ts'
 import { scaleFor, sceneOf } from '../../drawing/picture/scene.ts'
@@ -139,4 +141,21 @@ test('a late duplicate has its label, and looks discarded', async () => {
   const { chart } = await figureOf('system lost-reply\nA add 5\ndelay ADD by 300 ms\nA get')
   expect(chart.match(/ADD/g)).toHaveLength(2)
   expect(chart).toContain('discarded')
+})
+
+test('transactions are numbered after the setup, also when only that word is added', async () => {
+  const text = 'system two-phase-commit\nC run 1\nC run 2'
+  const { chart, store, state, act } = await figureOf(text)
+  expect(chart).toMatch(/T1: WRITE.*a=1.*T2: WRITE.*a=2/)
+  await act(() => editText(store, text.replace('C run', 'setup C run')))
+  const after = drawn(state(), LAPTOP).chart
+  expect(after).toMatch(/T1: WRITE.*a=2/)
+  expect(after).not.toMatch(/T[02]|a=1/)
+})
+
+test.each([
+  ['system two-phase-commit\nsetup C run 1\nC run 2\ndrop T1: WRITE', 'lost'],
+  ['system whole-system\nsetup W1 echo 1 > a\nW1 begin', 'T1'],
+])('lines and their results number transactions as the figure does: %j', async (text, words) => {
+  expect((await resolvedText(text)).runs[0].results.at(-1).words).toBe(words)
 })

@@ -2,7 +2,8 @@
 import type { FigurePlan } from '../../../analysis/lesson/figure-plan.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { cached } from '../../../base/cached.ts'
-import { figurePlan, setupEndNs } from '../../../many-runs/text/results/figure-plan.ts'
+import { figurePlan } from '../../../many-runs/text/results/figure-plan.ts'
+import { setupEndNs } from '../../../many-runs/text/results/setup-end.ts'
 import { parseText } from '../../../scenario/text/parse.ts'
 import type { ResolvedScenario } from '../../../sharing/links/state.ts'
 import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
@@ -38,11 +39,13 @@ function runsOf(state: AppState, runs: PictureRun[]): PictureRun[] {
   })
 }
 
-const setupEndOf = cached(({ text, main }: ResolvedScenario): number =>
-  setupEndNs(parseText(text, main.inputs.interventions.some(isFromTerminal)), main),
-)
+const setupEndsOf = cached(({ text, main, compared = main }: ResolvedScenario): number[] => {
+  const parsed = parseText(text, main.inputs.interventions.some(isFromTerminal))
+  return [main, compared].map((run) => setupEndNs(parsed, run))
+})
 
 setScenarioFigures({
   runsOf,
-  setupEndNs: ({ ownScenario }) => (ownScenario?.resolved ? setupEndOf(ownScenario.resolved) : 0),
+  setupEndNs: ({ ownScenario }, isCompared = false) =>
+    (ownScenario?.resolved && setupEndsOf(ownScenario.resolved)[isCompared ? 1 : 0]) ?? 0,
 })

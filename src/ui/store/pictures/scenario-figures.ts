@@ -6,7 +6,7 @@ interface ScenarioFigures {
   /** Gives the runs on screen their plans and headings. */
   runsOf(state: AppState, runs: PictureRun[]): PictureRun[]
   /** The actions before this instant belong to the setup. */
-  setupEndNs(state: AppState): number
+  setupEndNs(state: AppState, isCompared?: boolean): number
 }
 
 let loaded: ScenarioFigures | undefined

@@ -9,6 +9,7 @@ import type { AppState, RunView, Store } from '../app-state.ts'
 import { levelHere } from '../inside/level-here.ts'
 import { loadFailure } from '../load-failure.ts'
 import { experimentHere } from '../modes/mode.ts'
+import { scenarioFigures } from '../pictures/scenario-figures.ts'
 import { secondRunOf } from '../pictures/step-focus.ts'
 import { rivalRun, variedRival } from '../story/rival.ts'
 import { eventScale } from './event-scale.ts'
@@ -45,6 +46,25 @@ export function awaitsSecondRun(state: AppState): boolean {
   return !state.comparison && rivalRun(state) === undefined
 }
 
+/** Tells a new trace where its scenario's setup ends. An edit may move that without changing the run, whose names are then made anew. */
+function setupFollower(): (state: Store) => void {
+  const told = new WeakMap<Trace, number>()
+  return (state) => {
+    const { run, other, document, inputs, comparison, pendingOther, runs } = state
+    for (const each of [run, comparison?.kind === 'text' ? other : null]) {
+      if (!each || !document) continue
+      const ns = scenarioFigures()?.setupEndNs(state, each === other) ?? 0
+      const known = told.get(each.trace)
+      const isCurrent = each === other ? !pendingOther : each.inputs === inputs
+      if (known === ns || (known !== undefined && !isCurrent)) continue
+      told.set(each.trace, ns)
+      if (known === undefined) each.trace.setupEndNs = ns
+      else if (each === other) runs.startOther(each.inputs)
+      else runs.start(each.inputs, document)
+    }
+  }
+}
+
 export function loadModels(store: StoreApi<Store>): void {
   /** The earliest record from which each trace's model has been asked for. */
   const requested = new WeakMap<Trace, RecordIndex>()
@@ -64,9 +84,11 @@ export function loadModels(store: StoreApi<Store>): void {
       fail,
     )
   }
+  const followSetup = setupFollower()
   store.subscribe(() => {
     const state = store.getState()
     if (!state.run) return
+    followSetup(state)
     load(state.run, recentFrom(state))
     load(secondRunOf(state), 0)
     const model = lessonModelOf(state.run)

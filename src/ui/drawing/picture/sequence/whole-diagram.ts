@@ -27,8 +27,8 @@ import {
 
 /** As in a lesson, a diagram with room to spare is enlarged. */
 const SCALES = [1.45, 1.3, 1.15]
-/** The least distances between lanes: on the page, for the largest type, and for labels of two lines. */
-const PITCHES = { least: 43, large: 55, saved: 78 }
+/** The least distances between lanes: for usual type, for the largest, and for two lines of each. */
+const PITCHES = { least: 43, large: 55, twoLines: 69, saved: 78 }
 /** A saved figure grows to this width before its type becomes smaller. */
 const WIDE_FIGURE = 1500
 /** Above the first lane and below the last. */
@@ -114,16 +114,21 @@ function scaleOf(whole: Whole, { width, height }: Size): number {
   return cacheFor(whole, { width, height }, 'scale', () => SCALES.find(fits) ?? 1)
 }
 
-/** The rows depend on the width alone, so a picture that grows for them keeps them. */
-function divisionOf(whole: Whole, size: Size, least: number): Division {
+const heightOf = ({ rows, size }: Division): number => rows.length * size.height
+
+/** Labels of two lines need more height than is there, but less than a further row. */
+function divisionOf(whole: Whole, { width, height }: Size, isEnlarged: boolean): Division {
   const { isSaved } = whole.moment.show
-  const densities = isSaved && size.width < WIDE_FIGURE ? LARGE : USUAL
-  const lowest = { width: size.width, height: least }
-  const roomy = { width: size.width, height: Math.max(least, size.height) }
-  return cacheFor(whole, roomy, 'rows', () => {
-    const single = singleRow(whole, roomy, densities)
-    return single ?? severalRows(whole, lowest, isSaved ? LARGE.at(-1) : undefined)
-  })
+  const densities = isSaved && width < WIDE_FIGURE ? LARGE : USUAL
+  const pitches = isSaved && !isEnlarged ? [PITCHES.saved] : [PITCHES.least, PITCHES.twoLines]
+  const heights = pitches.map((pitch) => heightAt(whole, pitch))
+  for (const least of heights) {
+    const single = singleRow(whole, { width, height: Math.max(least, height) }, densities)
+    if (single) return single
+  }
+  return heights
+    .map((least) => severalRows(whole, { width, height: least }, isSaved ? LARGE[1] : undefined))
+    .reduce((lowest, each) => (heightOf(each) < heightOf(lowest) ? each : lowest))
 }
 
 /** Compared runs have one scale. If `part` is too low, the rows shrink, and their first sketch says by how much. */
@@ -139,16 +144,14 @@ export function addWholeDiagram(
   if (!whole) return
   const scale = Math.min(...[whole, ...others].map((each) => scaleOf(each, part)))
   const room = { width: part.width / scale, height: part.height / scale }
-  const least = heightAt(whole, own.show.isSaved && scale === 1 ? PITCHES.saved : PITCHES.least)
-  const division = divisionOf(whole, room, least)
-  const { rows } = division
+  const division = cacheFor(whole, room, ['rows', scale], () => divisionOf(whole, room, scale > 1))
+  const { rows, size } = division
   const share = room.height / rows.length
-  const size = { width: room.width, height: rows.length > 1 ? least : Math.max(least, share) }
   const shrunk = scale * Math.min(1, share / size.height)
-  for (const [i, row] of rows.entries()) {
-    const { layout, range } = cacheFor(whole, size, row, () =>
-      layOutRow(whole, division, row, size),
-    )
+  const layouts = cacheFor(whole, room, ['layouts', scale], () =>
+    rows.map((row) => layOutRow(whole, division, row)),
+  )
+  for (const [i, { layout, range }] of layouts.entries()) {
     const name = i === 0 ? 'Sequence diagram' : `Sequence diagram, part ${i + 1}`
     const [width, height] = [size.width * shrunk, size.height * shrunk]
     const sketch = add(name, { x: part.x, y: part.y + i * share * scale, width, height }, shrunk)

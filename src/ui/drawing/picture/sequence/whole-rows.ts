@@ -26,7 +26,12 @@ export const LARGE: readonly Density[] = [
 ]
 const LEGIBLE: Density = { size: 14, slant: 14, wraps: true }
 /** A figure takes further rows before its type is smaller than in the last of these. */
-export const USUAL: readonly Density[] = [...LARGE, LEGIBLE, { size: 13, slant: 11, wraps: true }]
+export const USUAL: readonly Density[] = [
+  ...LARGE,
+  LEGIBLE,
+  { size: 13, slant: 11, wraps: true },
+  { size: 12, slant: 10, wraps: true },
+]
 /** A few arrows that filled the width would lie nearly flat. */
 const WIDEST_SLANT = 120
 /** A click to the right of the last event acts in the present. */
@@ -41,6 +46,8 @@ export interface Division {
   readonly items: readonly Item[]
   readonly rows: readonly Row[]
   readonly density: Density
+  /** Of each row. */
+  readonly size: Size
 }
 
 /** `moment` has the drawn model, and `until` is the record before which the figure ends. */
@@ -111,7 +118,8 @@ export function singleRow(
     .map((items) => ({ items, selection: selectionOf(whole, items, [0, items.length]) }))
   for (const density of densities)
     for (const { items, selection } of choices)
-      if (fitsIn(selection, grid, density)) return { items, rows: [[0, items.length]], density }
+      if (fitsIn(selection, grid, density))
+        return { items, rows: [[0, items.length]], density, size }
   return undefined
 }
 
@@ -123,7 +131,7 @@ function withRoundsThatFit(all: readonly Item[], fits: (items: Item[]) => boolea
   return all.flatMap((item) => (isWide(item) && item.repeats) || item).sort(byRecord)
 }
 
-/** Each row is as long as fits. If it can, it ends where no message is on its way. */
+/** Each row is as long as fits. If it can, it ends where no message is on its way, and before a message or a call. */
 export function severalRows(whole: Whole, size: Size, density = LEGIBLE): Division {
   const grid = gridIn(whole, size)
   const fits = (items: readonly Item[], row: Row): boolean =>
@@ -132,7 +140,9 @@ export function severalRows(whole: Whole, size: Size, density = LEGIBLE): Divisi
     fits(round, [0, round.length]),
   )
   const isQuiet = (end: number): boolean =>
-    carriedInto(items, end).every(({ type }) => type === 'span') || end === items.length
+    end === items.length ||
+    (carriedInto(items, end).every(({ type }) => type === 'span') &&
+      (items[end]?.type === 'message' || items[end]?.tone === 'request'))
   const divide = (longest: number): Row[] => {
     const rows: Row[] = []
     for (let first = 0; first < items.length; first = rows.at(-1)?.[1] ?? items.length) {
@@ -153,14 +163,13 @@ export function severalRows(whole: Whole, size: Size, density = LEGIBLE): Divisi
   // The last row should not be left with a single arrow.
   const even = divide(Math.ceil(items.length / full.length) + SLACK)
   const rows = even.length <= full.length ? even : full
-  return { items, rows: rows.length > 0 ? rows : [[0, 0]], density }
+  return { items, rows: rows.length > 0 ? rows : [[0, 0]], density, size }
 }
 
 export function layOutRow(
   whole: Whole,
-  { items, rows, density }: Division,
+  { items, rows, density, size }: Division,
   row: Row,
-  size: Size,
 ): { layout: Layout; range: Range } {
   const [grid, selection] = [gridIn(whole, size), selectionOf(whole, items, row)]
   const { until, startTime = 0 } = selection
