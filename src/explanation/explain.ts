@@ -40,9 +40,9 @@ function asCounterexample(context: Context): Explanation | undefined {
 /** Gives the run the messages that its history draws. A typed session has summaries in place of its messages. */
 function asDrawn(experiment: Experiment): Experiment {
   const { run, baseline, subject } = experiment
-  const isSession = subject === undefined && run.inputs.interventions.some(isFromTerminal)
+  const hasTypedLines = subject === undefined && run.inputs.interventions.some(isFromTerminal)
   const summary = (each: ExplainedRun): ExplainedRun =>
-    isSession ? { ...each, model: applySummaries(each.model, undefined) } : each
+    hasTypedLines ? { ...each, model: applySummaries(each.model, undefined) } : each
   return {
     ...experiment,
     run: { ...run, model: withDecidedMessages(summary(run).model) },

@@ -40,14 +40,14 @@ export function clockOfRun(document: ScenarioDocument, run: Run, model: LessonMo
   if (known) return known
   const actions = run.inputs.interventions.map(({ time }) => time).sort((a, b) => a - b)
   const isCutOff = run.summary?.endReason === 'time'
-  const isSession = run.inputs.interventions.some(isFromTerminal)
-  const pace = isSession
+  const hasTypedLines = run.inputs.interventions.some(isFromTerminal)
+  const pace = hasTypedLines
     ? sessionPaceOf(model)
     : paceOf(model, { ...document.byHand, actions, isCutOff })
   const ready = readyNs(document, run.inputs)
   const lastSecond = pace.secondsAt(ready) + LIMITS.sandboxSeconds
   // A session is limited by its number of lines instead.
-  const isTooLong = !isSession && pace.secondsAt(pace.restNs) > lastSecond
+  const isTooLong = !hasTypedLines && pace.secondsAt(pace.restNs) > lastSecond
   const limitNs = isTooLong ? Math.floor(pace.timeAt(lastSecond)) : Number.POSITIVE_INFINITY
   const stopNs = Math.max(ready, Math.min(pace.restNs, limitNs))
   const clock = { ...pace, model, readyNs: ready, limitNs, stopNs }

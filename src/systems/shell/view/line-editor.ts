@@ -72,12 +72,12 @@ function send(
   if (!isUrgent) leaveTo(store, null)
   const isRunning = store.getState().playing && !experimentHere(store.getState())
   const waits = state.status === 'busy' && !isUrgent
-  const isSession = hasTyped(store.getState())
-  if (waits && isSession && isRunning) skipToResult(store, host)
+  const hasTypedLines = hasTyped(store.getState())
+  if (waits && hasTypedLines && isRunning) skipToResult(store, host)
   for (const [i, text] of lines.entries())
     store.getState().typeLine(host, text, faults[i] ?? undefined)
   // A lesson's run is skipped only once the line has taken it over, or its later faults would happen unseen.
-  if (waits && !isSession) skipToResult(store, host)
+  if (waits && !hasTypedLines) skipToResult(store, host)
 }
 
 /** The line at the prompt of the terminal in this place, and the note above it. */

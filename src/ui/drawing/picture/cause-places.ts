@@ -329,13 +329,13 @@ export function placeCauses(
     const boxAt = (point: Point): Box => boxAround(point, 2 * radius, 2 * radius)
     const others = taken.get(panel) ?? sketch.signs
     // A session's diagram leaves out most events, so only a number's row and order tell where it belongs.
-    const isSession = sketch.rows.length > 0 && sketch.lanes.length > 0
-    const onRow = isSession ? undefined : candidatesOnRow(sketch, cause, box, radius)
+    const hasCloseLanes = sketch.rows.length > 0 && sketch.lanes.length > 0
+    const onRow = hasCloseLanes ? undefined : candidatesOnRow(sketch, cause, box, radius)
     const free = (onRow ?? candidatesAt(sketch, box, radius))
       .filter((point) => point[0] <= sketch.playhead && !isOnOtherLane(sketch, box, point, radius))
       // A history's footer holds its buttons and the note on the scale.
       .filter(([, y]) => !sketch.isHistory || y <= sketch.height - FOOTER)
-      .filter((point) => !isSession || isTrueOf(sketch, cause, box, point))
+      .filter((point) => !hasCloseLanes || isTrueOf(sketch, cause, box, point))
       .map(([x, y]) =>
         boxAt([clamp(x, radius, sketch.width - radius), clamp(y, radius, sketch.height - radius)]),
       )
@@ -355,7 +355,7 @@ export function placeCauses(
       (each) => isEntry && Math.abs(centreOf(each)[1] - box.y) < 1 && centreOf(each)[0] <= box.x,
     )
     // Standing beside its event matters more than standing in order, except on an axis to scale.
-    const ordered = [...between, ...after, ...(isSession || sketch.isToScale ? [] : free)]
+    const ordered = [...between, ...after, ...(hasCloseLanes || sketch.isToScale ? [] : free)]
     const near = ordered.filter((each) => distanceTo(box, centreOf(each)) <= NEAR * radius)
     const later = anchors.filter((each, n) => n > i && each && causes[n]?.machine === cause.machine)
     const covering = cause.isFault ? ordered[0] : undefined
@@ -364,7 +364,7 @@ export function placeCauses(
       : (sketch.firstFree(before) ??
         before[0] ??
         sketch.firstFree([...near, ...ordered]) ??
-        (isSession ? covering : (free[0] ?? boxAt([Math.min(box.x, sketch.playhead), box.y]))))
+        (hasCloseLanes ? covering : (free[0] ?? boxAt([Math.min(box.x, sketch.playhead), box.y]))))
     // A number that has no place on its own row is left out. Only a fault's may cover a label.
     if (!place) return []
     latest.set(panel, place.x)

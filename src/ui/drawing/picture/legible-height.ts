@@ -1,6 +1,7 @@
 /** A narrow picture is drawn as high as it must be to have all its parts, with labels that can be read. */
 
 import { BEGIN } from '../../../analysis/cursors.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { cursorAt } from '../../../analysis/lesson/position.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
 import { clamp, sum } from '../../../base/arithmetic.ts'
@@ -195,7 +196,7 @@ function* steadyHeight(run: PictureRun, box: Size): Parts<number | undefined> {
   const { step } = run
   const seating = step?.show?.seating
   // A session's figures come and go with its commands, and must stay in view beneath the stage.
-  if (run.model.sections.length > 0 && step?.show?.cards !== false) return box.height
+  if (chartKindOf(run.model) !== 'lesson' && step?.show?.cards !== false) return box.height
   if (step?.show?.cards === false && !seating?.isStandard) return undefined
   if (!seating) return yield* stageHeight(run, box)
   const width = box.width / scaleFor(box)

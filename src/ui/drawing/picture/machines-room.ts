@@ -3,6 +3,7 @@
  * at its step, and in a run by hand a standard one, so that no action moves them.
  */
 
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { clamp } from '../../../base/arithmetic.ts'
@@ -33,7 +34,7 @@ export function cardsOf(
   if (show.cards === false) return []
   const pitch = isStep(show) ? LANE_PITCH : EXPLAINED_PITCH
   const forLanes = DIAGRAM_CHROME + pitch * clamp(model.lanes.length, 3, 8)
-  const least = Math.max(height * 0.36, model.sections.length > 0 ? SESSION_MACHINES : 0)
+  const least = Math.max(height * 0.36, chartKindOf(model) !== 'lesson' ? SESSION_MACHINES : 0)
   const share = figures.length === 0 ? height : clamp(height - forLanes, least, height * 0.56)
   const most =
     width < PHONE_WIDTH && figures.length > 1 ? Math.min(share, MACHINES_OVER_STACK) : share

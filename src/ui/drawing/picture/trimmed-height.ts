@@ -1,6 +1,7 @@
 /** On an upright phone the text follows the picture. A step's lanes therefore move as close as they can without any loss. */
 
 import { BEGIN } from '../../../analysis/cursors.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { cursorAt, positionAt } from '../../../analysis/lesson/position.ts'
 import { sum } from '../../../base/arithmetic.ts'
@@ -71,7 +72,9 @@ export function* searchTrimmedSize(
   const earlier = charts.flat().every(isDiagram) ? [] : EARLIER
   const frames = [runs, ...earlier.map((share) => runs.map((run) => afterShare(run, share)))]
   // A session's terminal takes the place of its chart, and needs the whole box.
-  const least = runs.some(({ model }) => model.sections.length > 0) ? box.height : LEAST_PICTURE
+  const least = runs.some(({ model }) => chartKindOf(model) !== 'lesson')
+    ? box.height
+    : LEAST_PICTURE
   const sizeWith = (chartHeight: number): PictureSize => {
     const spareOf = (chart: Panel): number => Math.max(0, heightOf(chart) - chartHeight)
     const trims = charts.map((own) => Math.floor(zoom * sum(own.map(spareOf))))

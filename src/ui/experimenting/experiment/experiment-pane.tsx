@@ -75,7 +75,7 @@ export function ExperimentPager(): ReactElement | null {
 
 /** The explanation at the cursor, with what is known about its run. */
 export function ExperimentAccount(): ReactElement {
-  const isSession = useApp(hasTyped)
+  const hasTypedLines = useApp(hasTyped)
   const scene = useApp(sceneHere)
   const progress = useApp(experimentProgress)
   const index = useApp(experimentIndex)
@@ -102,7 +102,7 @@ export function ExperimentAccount(): ReactElement {
       <KeptValues />
       <ExperimentText hasTable={!comparing && !scene} />
       {comparing && isDecided ? <Results /> : null}
-      {isDecided && !isSession ? <InvariantList failedOnly={false} /> : null}
+      {isDecided && !hasTypedLines ? <InvariantList failedOnly={false} /> : null}
     </div>
   )
 }

@@ -1,5 +1,6 @@
 /** The Diagram under the map: one page of the run's complete history, without folds and without a cursor. */
 
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { applySummaries, type Subject, withSubject } from '../../../analysis/lesson/subject.ts'
 import { countWhile } from '../../../base/search.ts'
@@ -69,7 +70,7 @@ export function momentOfMap(whole: LessonModel, kind: FaultKind): Moment {
     cards: false,
     history: { entries: [], end: whole.trace.length },
     // A summary stands for several messages, of which each can be lost.
-    ...(kind === 'lose' && whole.overview && { messages: ['*'] }),
+    ...(kind === 'lose' && chartKindOf(whole) === 'summary' && { messages: ['*'] }),
     ...(whole.setup.protocol && { labels: 'values' }),
   }
   const model = withMappedLanes(withSubject(applySummaries(whole, show), show), whole)

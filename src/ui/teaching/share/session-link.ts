@@ -7,7 +7,7 @@ import { startOfReplay } from '../../store/modes/replay.ts'
 import { openingLines } from '../../store/modes/shell.ts'
 
 /** A session in a lecture, or among a teacher's steps, is shared with those. */
-export const isSession = (state: AppState): boolean =>
+export const isSharedAsSession = (state: AppState): boolean =>
   (runModeOf(state).kind === 'shell' || state.ownScenario !== null) &&
   !state.lecture &&
   !state.annotation

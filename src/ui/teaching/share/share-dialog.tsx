@@ -28,7 +28,7 @@ import { addressOfPage } from './page-link.ts'
 import { ProjectedCode } from './projected-code.tsx'
 import { LARGE_QR_MAX_LENGTH, ShareCode } from './qr-code.tsx'
 import { SaveButton } from './save-button.tsx'
-import { emptySessionLink, isSession, replayLink } from './session-link.ts'
+import { emptySessionLink, isSharedAsSession, replayLink } from './session-link.ts'
 import { type LinkStart, StartChoice } from './start-choice.tsx'
 import { forStudents, isPrivatePage, linkOnScreen, studentsLecture } from './students-work.ts'
 import { UnreadyPages } from './unready-pages.tsx'
@@ -63,7 +63,7 @@ export const sharedState = (state: AppState): AppState =>
 export function sharedLink(state: AppState, isFromStart: boolean, disclosure: Disclosure): string {
   const [{ document, lecture }, here] = [state, linkOnScreen(state)]
   if (!document || !here) return ''
-  if (isFromStart && isSession(state))
+  if (isFromStart && isSharedAsSession(state))
     return encodeLink(forStudents(emptySessionLink(state, here), disclosure))
   const ofLecture = isFromStart && lecture && linkToStart(studentsLecture(lecture, disclosure))
   const link = isFromStart ? fromStart(here, document, mainInputs(state, document)) : here
@@ -88,7 +88,8 @@ const isOwnLesson = ({ annotation, challenge }: AppState): boolean =>
 
 /** A teacher's lesson or a saved session has faults of its own, which the link keeps. */
 function startContents(state: AppState): string {
-  if (isSession(state)) return 'The link opens your machines and parameters in an empty Sandbox.'
+  if (isSharedAsSession(state))
+    return 'The link opens your machines and parameters in an empty Sandbox.'
   const held = isOwnLesson(state) ? OWN_LESSON : 'the scenario, with its parameters'
   const omitted =
     userFaults(state).length > 0

@@ -8,7 +8,7 @@ import type { AppState } from '../../store/app-state.ts'
 import { userFaults } from '../../store/changes/faults.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
 import { offersTitle } from '../../store/own-scenario.ts'
-import { isSession } from './session-link.ts'
+import { isSharedAsSession } from './session-link.ts'
 
 /** `start` leaves out the user's actions, and `replay` has them still to come. */
 export type LinkStart = 'instant' | 'replay' | 'start'
@@ -50,7 +50,7 @@ interface Props {
 
 export function StartChoice({ state, start, onChange }: Props): ReactElement {
   const name = useId()
-  if (!isSession(state))
+  if (!isSharedAsSession(state))
     return (
       <label className="tick">
         <input

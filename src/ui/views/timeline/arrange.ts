@@ -1,6 +1,7 @@
 /** Chooses the range, the axis, the rows and the messages of each run. */
 
 import type { Level } from '../../../analysis/inside/level.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { nowAt } from '../../../analysis/lesson/figure.ts'
 import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
@@ -57,10 +58,10 @@ export interface Settings extends Framing {
 export type Layout = Settings & Pick<ChosenRange, 'fitsRun'> & { readonly isElastic?: boolean }
 
 /** Whether the picture is a whole shell session, and not a step's or a topic's part of it. */
-export const isSession = ([run, other]: readonly PictureRun[]): boolean =>
+export const isWholeSession = ([run, other]: readonly PictureRun[]): boolean =>
   !!run &&
   !other &&
-  run.model.sections.length > 0 &&
+  chartKindOf(run.model) !== 'lesson' &&
   withSubject(run.model, withoutAddedMarks(run).step?.show) === run.model
 
 /** Whether a session's messages are few enough for an elastic axis to give each its room. */
@@ -70,7 +71,7 @@ export function isSmallSession(
   width: number,
 ): boolean {
   const [run] = runs
-  if (!run || tab !== 'timeline' || !isSession(runs) || levelOf(run)) return false
+  if (!run || tab !== 'timeline' || !isWholeSession(runs) || levelOf(run)) return false
   const own = withOwnModel(run, { tab, timeRange: null })
   const [{ model }, range] = [own, togetherIn(own, width)]
   if (!range || !model.overview || !framed(own, { tab, timeRange }).frame) return false
@@ -84,7 +85,9 @@ export function isSmallSession(
 
 /** Whether a lesson lets the user choose between the two axes. The whole system's steps and the levels are always to scale. */
 export const mayBeElastic = (runs: readonly PictureRun[], { tab, isLive }: Framing): boolean =>
-  tab === 'timeline' && !isLive && !runs.some((run) => levelOf(run) || run.model.overview)
+  tab === 'timeline' &&
+  !isLive &&
+  !runs.some((run) => levelOf(run) || chartKindOf(run.model) === 'summary')
 
 /** A step whose Diagram is to scale, or that has a chart of time in its place, is about durations. */
 export const isAboutDuration = ({ model, step }: PictureRun): boolean =>
@@ -225,9 +228,9 @@ function arrange(
 ): LaidOut[] {
   const { timeRange, unfolded, lanesFirst, omitted, fitsRun } = layout
   const isElastic = layout.isElastic && (!timeRange || axes.length > 0)
-  const isTyped = !!(layout.isLive || layout.isElastic) && isSession(runs) && !!runs[0]?.frame
+  const isTyped = !!(layout.isLive || layout.isElastic) && isWholeSession(runs) && !!runs[0]?.frame
   const rowsIn = (view: View, top: number): Row[] =>
-    (isSession(runs) ? sessionRows : rowsOf)(
+    (isWholeSession(runs) ? sessionRows : rowsOf)(
       { ...view, moment: forLayout(view.moment) },
       top,
       height - top - 2,
@@ -254,7 +257,9 @@ function arrange(
       const isOwn = isTyped && !isWire && !whole.setup.otherUsers && !hasBuild(whole, work)
       // An elastic axis is made from the messages, so they are chosen first.
       const scaled =
-        isElastic && whole.overview && atScale(whole, known, scaleOf(LINEAR, known, 0, width), true)
+        isElastic &&
+        chartKindOf(whole) === 'summary' &&
+        atScale(whole, known, scaleOf(LINEAR, known, 0, width), true)
       const moment = scaled ? { ...full, model: withLateNames(whole, scaled) } : full
       const outer = { from: Math.min(known.from, own.from), to: Math.max(known.to, own.to) }
       const top = (title ? TITLE : 0) + AXIS_HEIGHT

@@ -1,4 +1,5 @@
 /** Paints the arrows of every Timeline. Its callers choose the messages, say how far each has come, and place the labels. */
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { describeItem } from '../../../analysis/lesson/events.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import type { Span } from '../../../analysis/timeline/track.ts'
@@ -89,7 +90,7 @@ export function drawArrows(
         for (const ray of arrow.raysAt(now)) {
           drawRay(sketch, arrow.item, ray, weight, head)
           drawStops(sketch, arrow.item, ray, rows)
-          if (moment.model.overview) drawOrigin(sketch, arrow.item, ray, rows)
+          if (chartKindOf(moment.model) === 'summary') drawOrigin(sketch, arrow.item, ray, rows)
         }
       }),
     )

@@ -1,6 +1,7 @@
 /** Labels bars. A label says only what is known at the cursor. */
 
 import { levelNamed } from '../../../analysis/inside/levels.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { Look } from '../../../analysis/timeline/track.ts'
 import { roughLength } from '../../../analysis/wording/numbers.ts'
 import { clamp } from '../../../base/arithmetic.ts'
@@ -135,7 +136,7 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   // Beside its bar, a session's “in doubt” would stand before the vote or after the decision.
   const isPastWait =
     bar.tone === 'timer' && !bar.stages && bar.at < bar.end && bar.end < plot.moment.prefix
-  if (model.overview && isPastWait && matches.length === 0) return false
+  if (chartKindOf(model) === 'summary' && isPastWait && matches.length === 0) return false
   const size = clamp(box.height - 2, SMALLEST_TYPE, 14)
   const [, y] = centreOf(box)
   const beside = (width: number, isLeft: boolean, drawn = box): Box => ({
@@ -146,12 +147,12 @@ function labelInRow(plot: Plot, bar: Bar, row: readonly Bar[]): boolean {
   })
   // A session's transactions follow each other closely, so a full name would run past the next ones.
   const namesOf = (look: Look): readonly string[] =>
-    formsOf(look).slice(model.overview && bar.stages?.length ? 1 : 0)
+    formsOf(look).slice(chartKindOf(model) === 'summary' && bar.stages?.length ? 1 : 0)
   const pointing = (form: string, isLeft: boolean): string =>
     !bar.isPointedAt ? form : isLeft ? `${form} →` : `← ${form}`
   // A mark within a command's bar, such as its decision, has its label there.
   const isAround = (each: Bar): boolean =>
-    !!model.overview &&
+    chartKindOf(model) === 'summary' &&
     !!plot.axis.isElastic &&
     each.tone === 'muted' &&
     each.at < bar.at &&

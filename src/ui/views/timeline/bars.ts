@@ -1,4 +1,5 @@
 /** Draws a track: as labelled bars, or as a histogram where they are too many to tell apart. */
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { type Intervals, latest } from '../../../analysis/lesson/sorted.ts'
 import {
   countBefore,
@@ -184,9 +185,10 @@ function partsOf(
     (stage) =>
       stage.end >= begin && stage.at < moment.prefix && !(stages.length === 2 && stage.at === end),
   )
-  const isSession = !!moment.model.overview && !moment.step && !moment.show.inside
+  const isLiveSummary =
+    chartKindOf(moment.model) === 'summary' && !moment.step && !moment.show.inside
   const hidesOutcome =
-    isSession && end < moment.prefix && sketch.width - xOf(stages.at(-1)?.at ?? at) < OUTCOME
+    isLiveSummary && end < moment.prefix && sketch.width - xOf(stages.at(-1)?.at ?? at) < OUTCOME
   if (xOf(end) - xOf(at) < DIVIDED || hidesOutcome) return [{ at, end, lookAt: whole }]
   return shown.map((stage, i) => {
     const next = i === 0 && stages[1]?.at === end ? stages[1] : undefined

@@ -1,4 +1,5 @@
 /** Groups the arrows that share a label, and words that label. */
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { briefLabel, distinctForms } from '../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { isInBuild } from '../../../analysis/timeline/detail.ts'
@@ -27,7 +28,7 @@ export const kindName = (item: Item): string => item.train ?? briefLabel(item)
 
 /** Whether a message belongs to a typed command, and not to the many programs of a build. */
 export const isUsersOwn = ({ model }: Moment, { item }: Arrow): boolean =>
-  !!model.overview && !isInBuild(model, item)
+  chartKindOf(model) === 'summary' && !isInBuild(model, item)
 
 const routeOf = ({ node, arrivals }: Item): string =>
   [node, ...arrivals.map(({ to }) => to)].map(({ id }) => id).join()
@@ -48,19 +49,19 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
   const bursts: TiedArrow[][] = []
   const alike = new Map<string, TiedArrow[][]>()
   const isFew = arrows.length <= FEW_ARROWS
-  const isSession = !!model.levels && !show.inside
+  const countsAttempts = !!model.levels && !show.inside
   const xOf = (arrow: TiedArrow | undefined): number => arrow?.rays[0]?.line[0][0] ?? 0
   for (const arrow of arrows) {
     const { label, train, tone, dashed } = arrow.item
     const own = arrows.length > 20 ? (train ?? label) : label
-    const name = model.overview && isLost(arrow) ? kindName(arrow.item) : own
+    const name = chartKindOf(model) === 'summary' && isLost(arrow) ? kindName(arrow.item) : own
     // A session's label counts every attempt, because the first may have no room for a label of its own.
     const key = [
       name,
       tone,
       // In a scenario, a message that fails has a label of its own.
       !!show.plan && isLost(arrow),
-      ...(isSession ? [] : [dashed, arrow.repeats.length > 0 && arrow.at]),
+      ...(countsAttempts ? [] : [dashed, arrow.repeats.length > 0 && arrow.at]),
     ].join()
     const open = (alike.get(key) ?? []).filter((each) => xOf(arrow) - xOf(each.at(-1)) < BURST_GAP)
     const burst =

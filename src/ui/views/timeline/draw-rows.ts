@@ -1,6 +1,7 @@
 /** The Timeline of one run: its rows, with bars, arrows, marks and labels in that order. */
 
 import { isCutOff } from '../../../analysis/lesson/cable.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { laneTracks, messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
@@ -207,8 +208,9 @@ export function drawRows(
   const label = (isWanted: (bar: Bar) => boolean): void => {
     for (const [i, { height, bar }] of rows.entries()) {
       // Between close rows or a session's stacked programs, a label would seem to belong to the neighbour.
-      const isStacked = model.overview && new Set(bars[i]?.map(({ box }) => box.y)).size > 2
-      const least = Math.max(1.7 * LABEL_HEIGHT, model.overview ? bar + LABEL_HEIGHT : 0)
+      const isSummary = chartKindOf(model) === 'summary'
+      const isStacked = isSummary && new Set(bars[i]?.map(({ box }) => box.y)).size > 2
+      const least = Math.max(1.7 * LABEL_HEIGHT, isSummary ? bar + LABEL_HEIGHT : 0)
       const staysInRow = isStacked || height < least
       const isClose = staysInRow || isNearNextLane(rows, i)
       const row = isClose ? [...(bars[i] ?? []), ...(marks[i] ?? [])] : undefined

@@ -1,5 +1,6 @@
 /** The elastic axis of a step. Each event asks for the width that it needs to be read, and a wait gets little. */
 import { scaleLinear } from 'd3-scale'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
@@ -62,7 +63,7 @@ const timeOf = ({ moment, range }: ElasticRun, record: number): number =>
  * A mark asks for half of its label’s width, up to the next mark of its lane.
  */
 function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
-  const isSession = !!run.moment.model.overview
+  const kind = chartKindOf(run.moment.model)
   return items.flatMap((item, i): Demand | Demand[] => {
     const from = timeOf(run, item.at)
     if (item.type === 'mark') {
@@ -73,9 +74,14 @@ function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
     }
     const isNamed = items.slice(Math.max(0, i - ROUND), i).some(({ label }) => label === item.label)
     const to = timeOf(run, Math.max(item.at, ...item.arrivals.map(({ at }) => at)))
-    const flight = { from, to, width: isSession ? WIDTHS.steep : WIDTHS.arrow, isBusy: true }
+    const flight = {
+      from,
+      to,
+      width: kind === 'summary' ? WIDTHS.steep : WIDTHS.arrow,
+      isBusy: true,
+    }
     if (isNamed) return flight
-    if (!isSession) return { ...flight, width: Math.max(flight.width, roomFor(item)) }
+    if (kind !== 'summary') return { ...flight, width: Math.max(flight.width, roomFor(item)) }
     // A scenario's labels keep their files, without which its story may not be understood.
     const label = run.moment.show.plan ? item.label : kindName(item)
     const width = roomFor({ label, tone: item.tone }) + WIDTHS.gap
@@ -240,7 +246,7 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const demands = [
     ...demandsOfEvents(run, earlier),
     // A session's margin must not reach back into an earlier command, whose rounds it would cut.
-    ...(moment.model.overview
+    ...(chartKindOf(moment.model) === 'summary'
       ? [{ from: range.from - NS_PER_MS, to: range.from, width: WIDEST_LABEL }]
       : []),
     ...demandsOfEvents(
@@ -257,7 +263,10 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const isLong = (gap: TimeRange): boolean =>
     gap.from >= range.from && lengthOf(gap) > LONG.transits * transit
   // A session waits for a disk or a user between any two rounds, and naming those waits would take a third of the width.
-  const folds = moment.model.overview ? [] : waitsAmong(gaps.filter(isLong), demands, chartWidth)
+  const folds =
+    chartKindOf(moment.model) === 'summary'
+      ? []
+      : waitsAmong(gaps.filter(isLong), demands, chartWidth)
   const all = [
     ...demands,
     ...gaps.map((gap) => ({ ...gap, width: WIDTHS.gap * Math.min(1, lengthOf(gap) / transit) })),

@@ -1,5 +1,6 @@
 /** Chooses the part of a run that is laid out. It changes seldom, so that playback can reuse the layout. */
 
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import {
   buildFrame,
@@ -48,7 +49,8 @@ export interface FramedRun extends PictureRun {
 /** An explanation's numbers tell what its added marks would. Without those marks, a session keeps its own rows and summaries. */
 export function withoutAddedMarks(run: PictureRun): PictureRun {
   const { model, step } = run
-  if (!model.overview || step?.show?.mode !== 'experiment' || !step.show.additions) return run
+  if (chartKindOf(model) !== 'summary' || step?.show?.mode !== 'experiment' || !step.show.additions)
+    return run
   const { additions: _, ...show } = step.show
   return { ...run, step: { ...step, show } }
 }

@@ -2,6 +2,7 @@
 
 import type { Level, LevelKind } from '../../../analysis/inside/level.ts'
 import { levelNamed } from '../../../analysis/inside/levels.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { WITHHELD } from '../../../analysis/lesson/transaction-states.ts'
 import { buildFrame, growingFrame, isBuildAt } from '../../../analysis/timeline/frames.ts'
@@ -42,7 +43,8 @@ export function axisOf(
   const { kind, from, to } = level
   const waits = (level.waits ?? []).filter((wait) => wait.from < time)
   // A short command that is typed during a build has no summaries.
-  const isBuild = kind === 'command' && isBuildAt(model, from) && chartOfLevel(level).overview
+  const isBuild =
+    kind === 'command' && isBuildAt(model, from) && chartKindOf(chartOfLevel(level)) === 'summary'
   if (time >= to || kind === 'command')
     return {
       frame: (isBuild ? buildFrame : growingFrame)(level, time) ?? {
@@ -99,7 +101,7 @@ export function levelRows(view: View, top: number, height: number): Row[] {
 /** A job has the rows of a session. A command on one machine has no group, and leaves room for the labels of its messages. */
 export function commandRows(view: View, top: number, height: number): Row[] {
   const rows = sessionRows(view, top, height)
-  if (view.whole.overview) return rows
+  if (chartKindOf(view.whole) === 'summary') return rows
   const used = rows.filter(
     ({ type, network, stack }) => type !== 'track' || network || stack?.levels,
   )

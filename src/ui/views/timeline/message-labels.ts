@@ -1,5 +1,6 @@
 /** Places the label of a burst of arrows, and moves it with them while they travel. */
 
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { kindOf } from '../../../analysis/timeline/session-tracks.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { cached } from '../../../base/cached.ts'
@@ -207,7 +208,7 @@ export function labelBurst(
   if (burst[0]?.item.isUnlabelled) return undefined
   const sent = plot.moment.model.trace.time(burst[0]?.at ?? 0)
   const isInOrder = keepsOrder(sent, written)
-  const isTightSession = !!plot.moment.model.overview && areTight(rows)
+  const isTightSession = chartKindOf(plot.moment.model) === 'summary' && areTight(rows)
   const isTyped = burst.some((each) => isUsersOwn(plot.moment, each))
   const areLost = isTightSession && !isTyped && burst.every(isLost)
   const items = arrows.map(({ item }) => item)

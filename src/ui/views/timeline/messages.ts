@@ -1,5 +1,6 @@
 /** Chooses how a lesson's, a session's or a level's messages are drawn, and which of them have labels. */
 
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { drawFailure } from '../../drawing/picture/failures.ts'
@@ -103,7 +104,7 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
   // A level is about its messages, and has the room to name them.
   const areMany = arrows.length > FEW_ARROWS && !moment.show.inside
   // An elastic axis makes room for its messages, and a session has only those that have room.
-  const haveRoom = !isTight || axis.isElastic || !!moment.model.overview
+  const haveRoom = !isTight || axis.isElastic || chartKindOf(moment.model) === 'summary'
   const most = isCrowded || !haveRoom || areMany ? CROWDED_LABELS : MOST_LABELS
   if (!isCrowded) plot.arrows.push(...rays.map(({ line, tip }) => [line[0], tip] as const))
   else
@@ -116,7 +117,7 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
   drawArrows(plot, headed, rows, rays.length > FEW_ARROWS || isTight ? 1.4 : 2)
   for (const { at, tip } of rays) sketch.tips.set(at, tip)
   const stopped = rays.filter(({ fate }) => fate)
-  const failed = moment.model.overview ? withDistinctSigns(stopped) : stopped
+  const failed = chartKindOf(moment.model) === 'summary' ? withDistinctSigns(stopped) : stopped
   const signed = rays.filter((ray) => !ray.fate || failed.includes(ray))
   plot.signs.push(...failed.map(({ tip }) => boxAround(tip, 16, 14)))
   return () => {
@@ -125,7 +126,9 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
     const labelling: Labelling = { rows, arrows, isBrief, placed: [], leaders: [], written: [] }
     // Each label of a session has its room before its arrow, which a later label must not take.
     const areInTurn =
-      !!moment.model.overview && axis.isElastic && (hasAllRoom || most === MOST_LABELS)
+      chartKindOf(moment.model) === 'summary' &&
+      axis.isElastic &&
+      (hasAllRoom || most === MOST_LABELS)
     const entries = plan?.struck ?? moment.show.history?.entries
     // A message that the step names or the user has struck, such as a dropped SET, is labelled first.
     const rank = (burst: readonly TiedArrow[]): number =>

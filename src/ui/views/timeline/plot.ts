@@ -1,6 +1,7 @@
 /** What the Timeline and the Wire share: the time axis, the playhead and the placing of labels. */
 
 import { scaleLinear } from 'd3-scale'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { type Axis, LINEAR, type Scale } from '../../../analysis/timeline/axis.ts'
 import type { Look, TimeRange } from '../../../analysis/timeline/track.ts'
 import { roughLength } from '../../../analysis/wording/numbers.ts'
@@ -182,7 +183,7 @@ export function spacedOut<T extends Pick<Tick, 'time'>>(
 
 function ticksOfStep({ axis: { events = [] }, range, x, right, moment }: Plot): Tick[] {
   // In a session, the right corner says that the axis is not to scale.
-  const last = moment.model.overview ? x.invert(right - CORNER_WIDTH) : range.to
+  const last = chartKindOf(moment.model) === 'summary' ? x.invert(right - CORNER_WIDTH) : range.to
   const inView = events.filter((time) => range.from <= time && time <= last)
   return spacedOut(
     inView.map((time) => ({ time })),
@@ -208,7 +209,7 @@ export function drawElasticAxis(
     sketch.line([left, y], [right, y], { stroke: 'edge', weight: 1, dashed: true })
     const style = { size: 12, ink: 'ink-3' }
     // A session's rows are close, so their list needs the left corner. On the right, it would cover the first row's labels.
-    if (moment.model.overview)
+    if (chartKindOf(moment.model) === 'summary')
       sketch.text([sketch.width - 2, top + 7], NOT_TO_SCALE, { ...style, anchor: 'end' })
     else sketch.text([MARGIN, top + 10], NOT_TO_SCALE, { ...style, room: left - MARGIN - 4 })
     sketch.say('The axis is not to scale')

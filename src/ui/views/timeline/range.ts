@@ -1,5 +1,6 @@
 /** The range of time that the Timeline opens on. */
 
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { nowAt } from '../../../analysis/lesson/figure.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
@@ -103,7 +104,7 @@ export function withWholeRounds({ model, show }: Moment, range: TimeRange): Time
   const arriving = messages.filter(({ end }) => end >= trace.firstAt(range.from + 1))
   // A step in which nothing is sent is about the messages that arrive. An experiment keeps a COMMITTED that arrives as its sender crashes.
   const ofStep = sent.length > 0 ? sent : arriving
-  const isComposed = isStep(show) || model.overview
+  const isComposed = isStep(show) || chartKindOf(model) === 'summary'
   const starts = (isComposed ? ofStep : messages)
     .map((item) => roundsOf(model)(item)[0] ?? item)
     .map((first) => trace.time(isComposed ? first.at : startOfRound(model, first)))

@@ -1,6 +1,7 @@
 /** The line from a message's sender to each of its receivers, as far as it has come. */
 
 import { fateOf, partitionsAt, sideOf } from '../../../analysis/lesson/cable.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { Item, LessonNode } from '../../../analysis/lesson/model.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
@@ -84,7 +85,7 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
       destiny === 'cut off' ? boundaryOf(plot, rows, sender, receiver, arrival.at) : undefined
     const boundary = arrival.isLostAtSender ? sender.y + (side * sender.height) / 2 : cut
     const edge = edgeAt(receiver, arrival.at, -side)
-    const depth = model.overview ? depthIn(rows, sender, receiver, arrival.at) : 0
+    const depth = chartKindOf(model) === 'summary' ? depthIn(rows, sender, receiver, arrival.at) : 0
     // Among narrow rows, the sign must stay nearer to its receiver than to the next row.
     const short = destiny ? Math.min(edge + SHORT, receiver.height * 0.4) : edge - depth
     const to: Point = [plot.x(arrives), boundary ?? receiver.y - side * short]
@@ -110,5 +111,5 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
   }
   // A multicast that is lost at its sender is one frame.
   if (item.arrivals[0]?.isLostAtSender) return rays.slice(0, 1)
-  return model.overview && item.tone === 'group' ? stoppedOnce(rays) : rays
+  return chartKindOf(model) === 'summary' && item.tone === 'group' ? stoppedOnce(rays) : rays
 }

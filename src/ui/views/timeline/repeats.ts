@@ -1,4 +1,5 @@
 /** Finds the messages and marks that only repeat earlier ones in view. They get no room, and the first one's label counts them. */
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { nameOf } from '../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { foldRepeats } from '../../../analysis/lesson/repeats.ts'
@@ -100,7 +101,10 @@ export function repeatsAmong(
   likeness?: Likeness,
 ): Set<RecordIndex> {
   const { model } = moment
-  const commands = groupBy(items, (item) => model.overview && commandOfItem(model, item))
+  const commands = groupBy(
+    items,
+    (item) => chartKindOf(model) === 'summary' && commandOfItem(model, item),
+  )
   return new Set([...commands.values()].flatMap((own) => [...repeatsWithin(moment, own, likeness)]))
 }
 

@@ -1,5 +1,6 @@
 /** Lays out the Timeline or the Wire of one run, or of two on the same scale, and reveals it up to the cursor. */
 
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { type Axis, LINEAR, rangeOn, type Scale, scaleOf } from '../../../analysis/timeline/axis.ts'
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
 import { clamp, sum } from '../../../base/arithmetic.ts'
@@ -14,8 +15,8 @@ import { textWidth } from '../../drawing/picture/text.ts'
 import {
   arrangeAll,
   isAboutDuration,
-  isSession,
   isSmallSession,
+  isWholeSession,
   type LaidOut,
   type Layout,
   mayBeElastic,
@@ -152,7 +153,8 @@ function labelHighlights(sketch: Sketch, run: PictureRun): Drawing {
  */
 export function timelineScale(runs: readonly PictureRun[], { width, height }: Size): number {
   // A session's machines share rows before its type shrinks.
-  if (levelOf(runs[0]) || isSession(runs)) return clamp(Math.min(width / 950, height / 250), 0.9, 3)
+  if (levelOf(runs[0]) || isWholeSession(runs))
+    return clamp(Math.min(width / 950, height / 250), 0.9, 3)
   const isCrowded = runs.length > 1 || (runs[0]?.model.cards.length ?? 0) > MANY_MACHINES
   return clamp(Math.min(width / 800, height / (isCrowded ? 440 : 370)), 0.9, 3)
 }
@@ -296,7 +298,7 @@ export function timelineScenes(): (
     })
     const { range, x, left, right } = (panels[0] as { plot: Plot }).plot
     const [axis, fitsRun] = [all[0]?.run.axis ?? LINEAR, settings.timeRange?.fitsRun]
-    const isListOnRight = !!axis.isElastic && !runs[0]?.model.overview
+    const isListOnRight = !!axis.isElastic && !(runs[0] && chartKindOf(runs[0].model) === 'summary')
     return { panels, range, x, axis, fitsRun, left, right, isListOnRight, height: y }
   }
 }

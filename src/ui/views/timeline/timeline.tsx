@@ -16,7 +16,7 @@ import { useApp, useAppStore } from '../../store/context.ts'
 import { isClocked } from '../../store/modes/mode.ts'
 import { drawnTimeline, followCursor, moveTimeline } from '../../store/pictures/timeline-zoom.ts'
 import { lastTime } from '../../store/runs/on-screen.ts'
-import { isSession, isSmallSession, mayBeElastic, type Settings } from './arrange.ts'
+import { isSmallSession, isWholeSession, mayBeElastic, type Settings } from './arrange.ts'
 import { pageSettings, withAuthorsRows } from './authored-runs.ts'
 import { levelOf } from './level-view.ts'
 import { Overview } from './overview.tsx'
@@ -83,7 +83,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
     isZoomed(settings.timeRange) &&
     !hidesFuture &&
     !isInside &&
-    !(tab === 'timeline' && isSession(runs))
+    !(tab === 'timeline' && isWholeSession(runs))
   const last = hidesFuture ? time : Math.max(0, ...runs.map(({ model }) => lastTime(model.trace)))
   const isOver = time >= (levelOf(runs[0])?.to ?? Number.POSITIVE_INFINITY)
   const end = Math.ceil(1.08 * last)

@@ -14,6 +14,7 @@ import {
   useCallback,
   useRef,
 } from 'react'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { detailsOf } from '../../../analysis/lesson/details.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { stageOf } from '../../../analysis/lesson/subject.ts'
@@ -220,7 +221,8 @@ function MachinesAbove(props: MachinesProps): ReactElement {
   const ref = useRef<HTMLDivElement>(null)
   const box = useSize(ref)
   // The picture grows as the Diagram's does, so the stage keeps its size. A session's Timeline has fixed rows.
-  const grows = useIsNarrow() && !showsCode(state) && timed[0]?.model.sections.length === 0
+  const grows =
+    useIsNarrow() && !showsCode(state) && !!timed[0] && chartKindOf(timed[0].model) === 'lesson'
   const { height, extra = 0 } = keptSize(grows ? timed : [], box)
   const growth = grows && box.width < PHONE_WIDTH ? height - box.height + TIMELINE_GROWTH : 0
   const stageShare = stage && (share?.stageShare ?? shareOf(stage))

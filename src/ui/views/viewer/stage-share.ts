@@ -1,4 +1,5 @@
 /** Divides a shell's picture between its stage and its chart, and says whether the tabs stand between the two. */
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { PictureRun } from '../../drawing/picture/moment.ts'
 import { isHistoryFolded } from '../../drawing/picture/stage/seating.ts'
@@ -19,7 +20,7 @@ const LOW_SHARE = 0.38
 /** Whether every tab has one chart below the stage. A teacher's steps may each divide the picture in their own way. */
 function hasOneChart(state: AppState): boolean {
   const model = lessonModelOf(state.run)
-  if (!model?.stage || model.sections.length === 0 || state.annotation) return false
+  if (!model?.stage || chartKindOf(model) === 'lesson' || state.annotation) return false
   if (state.pane === 'run' || secondRunOf(state)) return false
   const { figures = [], show } = stepFocus(state)
   const hasChart = figures.length === 1 && figures[0] !== 'topology' && !isHistoryFolded(show)

@@ -1,4 +1,5 @@
 /** Draws a figure under its title, as large as its panel allows. */
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import type { Figure } from '../../../../analysis/lesson/figure.ts'
 import { wrap } from '../machines/card-size.ts'
 import type { Moment } from '../moment.ts'
@@ -63,7 +64,7 @@ function attempt(
 ): Sketch | undefined {
   const sketch = new Sketch(panel.width / scale, panel.height / scale)
   // A session's picture is low, and its tab already names the figure.
-  const isLow = moment.model.sections.length > 0
+  const isLow = chartKindOf(moment.model) !== 'lesson'
   const lines = moment.grows
     ? wrap(figure.title, panel.width - 28, LEAST_TITLE * Math.max(1, scale))
     : [figure.title]

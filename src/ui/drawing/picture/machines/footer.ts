@@ -1,4 +1,5 @@
 /** The line under the machines: the names of the marked groups, and the way to hidden state. */
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import type { LessonModel } from '../../../../analysis/lesson/model.ts'
 import { pushTo } from '../../../../analysis/lesson/sorted.ts'
 import { count } from '../../../../analysis/wording/numbers.ts'
@@ -19,7 +20,7 @@ export const needsFooter = (
   model: LessonModel,
   cards: readonly Pick<Card, 'node' | 'form'>[],
 ): boolean =>
-  (model.sections.length === 0 || cards.some(({ form }) => form !== 'tile')) &&
+  (chartKindOf(model) === 'lesson' || cards.some(({ form }) => form !== 'tile')) &&
   cards.some(
     ({ node, form }) =>
       node.memberships ||

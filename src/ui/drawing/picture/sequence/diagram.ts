@@ -1,5 +1,6 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import { latest } from '../../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../../analysis/wording/names.ts'
 import { count } from '../../../../analysis/wording/numbers.ts'
@@ -240,7 +241,7 @@ export function drawSequence(sketch: Sketch, whole: Moment, panned: number, give
     const machine = node.host < trace.entityCount ? trace.nameOf(node.host) : undefined
     return { name: node.name, machine, y: grid.y(2 * i), left: grid.left }
   })
-  if (moment.model.sections.length > 0)
+  if (chartKindOf(moment.model) !== 'lesson')
     sketch.rows = grid.all.flatMap((lane, i) =>
       lane.map(({ host, isTrack }) => ({
         machine: !isTrack && host < trace.entityCount ? trace.nameOf(host) : undefined,

@@ -1,5 +1,6 @@
 /** Keeps a session's rows in place. Its sections share one set of rows for as long as that fits, and only then change it. */
 
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import type { Item, LessonModel, LessonNode, Status } from '../../../../analysis/lesson/model.ts'
 import { Intervals, latest } from '../../../../analysis/lesson/sorted.ts'
 import { among } from '../../../../analysis/lesson/subject.ts'
@@ -161,7 +162,7 @@ function modelOf({ model, show }: Moment, { at, end, nodes }: Page, height: numb
 /** The moment reduced to the page in view, and how far the user has panned back within that page. */
 export function withFixedRows(moment: Moment, size: Size, back: number): [Moment, number] {
   const { model, prefix, range, show, step, highlights } = moment
-  if (model.sections.length === 0 || show.history) return [moment, back]
+  if (chartKindOf(model) === 'lesson' || show.history) return [moment, back]
   const begun = (record: number): number => countWhile(model.items.all, ({ at }) => at < record)
   const viewed = back > 0 ? (model.items.all[begun(prefix) - back - 1]?.at ?? 0) + 1 : prefix
   const page =

@@ -3,6 +3,7 @@
  * between its edges. Only exact repeats are folded, and no edge cuts a folded round. The work does not grow with the run,
  * apart from folding it once.
  */
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
 import type { History } from '../../../../analysis/lesson/picture-mode.ts'
 import { foldRepeats } from '../../../../analysis/lesson/repeats.ts'
@@ -256,7 +257,7 @@ export function historyLayout(
   const folded = foldedItems(moment, history)
   // The lanes are those of the whole history, so that they keep their places while it scrolls. A session has too many for that.
   const grid = cacheLayout(moment, size, 'lanes', () => gridOf(folded.all))
-  const lanesOf = moment.model.sections.length > 0 ? gridOf : (): Grid => grid
+  const lanesOf = chartKindOf(moment.model) !== 'lesson' ? gridOf : (): Grid => grid
   const parting = partingIn(moment, history)
   const hasParted = history.sharedNs !== undefined && moment.prefix > parting
   if (back <= 0 && hasParted && moment.prefix <= history.end) {

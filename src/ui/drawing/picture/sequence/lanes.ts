@@ -1,6 +1,7 @@
 /** Gives every participant a lane. If room is short, idle lanes shrink, then go, and then similar machines share one. */
 
 import { sideOf } from '../../../../analysis/lesson/cable.ts'
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import type { Item, LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
 import { pushTo } from '../../../../analysis/lesson/sorted.ts'
 import { clamp, sum } from '../../../../base/arithmetic.ts'
@@ -163,7 +164,7 @@ export function arrangeLanes(
   const used = new Set(items.flatMap(nodesOf))
   const isBusy = (node: LessonNode): boolean =>
     used.size === 0 || show.lanes !== undefined || used.has(node) || isNamed(node)
-  if (model.sections.length > 0)
+  if (chartKindOf(model) !== 'lesson')
     return compactLanes(model, model.lanes.filter(isBusy), top, bottom, show.history ? NONE : 0)
   const height = bottom - top
   const pitchOf = (wide: number, thin: number, end = LANE_END): number =>

@@ -1,5 +1,6 @@
 /** A step's sequence diagram is enlarged while it has room to spare, so that the back rows can read it. */
 
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import { cacheLayout } from '../layout-cache.ts'
 import { forLayout, type Moment } from '../moment.ts'
 import type { Size } from '../scene.ts'
@@ -18,14 +19,13 @@ function keepsEverything(moment: Moment, size: Size, scale: number): boolean {
   const small = { width: size.width / scale, height: size.height / scale }
   const { stage } = moment.model
   if (small.width < NARROW_DIAGRAM) return false
-  const isSession = moment.model.sections.length > 0
-  if (isSession && small.width < NARROW_DIAGRAM) return false
-  if (!isSession && moment.show.axis !== 'time' && !isSpacious(moment, small)) return false
+  const kind = chartKindOf(moment.model)
+  if (kind === 'lesson' && moment.show.axis !== 'time' && !isSpacious(moment, small)) return false
   const [usual, large] = [layoutOf(moment, size, 0), layoutOf(moment, small, 0)]
   return (
     !large.problem &&
-    (isSession || large.grid.pitch >= (stage ? LEAST_PITCH_UNDER_STAGE : LEAST_PITCH)) &&
-    (isSession || large.grid.all.length >= usual.grid.all.length) &&
+    (kind !== 'lesson' || large.grid.pitch >= (stage ? LEAST_PITCH_UNDER_STAGE : LEAST_PITCH)) &&
+    (kind !== 'lesson' || large.grid.all.length >= usual.grid.all.length) &&
     large.textSize >= usual.textSize &&
     labelsOf(large) >= labelsOf(usual)
   )
@@ -39,6 +39,6 @@ export function magnification(moment: Moment, size: Size): number {
   const fits = (scale: number): boolean =>
     moments.every((each) => keepsEverything(forLayout(each), size, scale))
   const key = ['scale', moment.range, peer?.range, duration]
-  const scales = moment.model.sections.length > 0 ? SESSION_SCALES : SCALES
+  const scales = chartKindOf(moment.model) !== 'lesson' ? SESSION_SCALES : SCALES
   return cacheLayout(moment, size, key, () => scales.find(fits) ?? 1)
 }

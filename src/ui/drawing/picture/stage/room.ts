@@ -1,4 +1,5 @@
 /** Divides a run's part of the picture between its declared stage and its history. */
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import { networksOf } from '../../../../simulation/trace/networks.ts'
 import type { StagePlan } from '../../../../simulation/trace/stage-plan.ts'
 import type { Shown } from '../division.ts'
@@ -85,7 +86,8 @@ function roomFor(
   box: Box,
 ): StageRoom | undefined {
   const { model, show } = moment
-  const isFlat = model.sections.length > 0 && !show.hasTabsBelow && box.width > FLAT * box.height
+  const isFlat =
+    chartKindOf(model) !== 'lesson' && !show.hasTabsBelow && box.width > FLAT * box.height
   const [whole, history] = finalFigures.length === 0 ? [box, box] : split(plan, box, isFlat)
   const [stage, beside] = splitOffFigure(plan, whole, box.width < NARROW)
   // A phone makes its picture as high as it must be, so only the width limits the stage there.

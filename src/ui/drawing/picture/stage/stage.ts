@@ -1,6 +1,7 @@
 /** The stage that an author has declared. Without a declaration, the cards in ../machines are the stage. */
 
 import { signalsAt } from '../../../../analysis/lesson/cable.ts'
+import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
 import { describeItem } from '../../../../analysis/lesson/events.ts'
 import type { LessonModel } from '../../../../analysis/lesson/model.ts'
 import { choosesLabels } from '../../../../analysis/sandbox/labelled-rounds.ts'
@@ -63,7 +64,7 @@ export const mayBeTall = ({
   model,
   show,
 }: Pick<Moment, 'grows' | 'model' | 'show'>): boolean =>
-  !!grows && model.sections.length === 0 && show.mode !== 'sandbox' && !show.seating?.isStandard
+  !!grows && chartKindOf(model) === 'lesson' && show.mode !== 'sandbox' && !show.seating?.isStandard
 
 /** The layout does not depend on the instant, so it is kept while a run plays. */
 export function stageLayout(
@@ -75,7 +76,7 @@ export function stageLayout(
   const { whole = moment.model } = moment.model
   const known = layoutsOf(whole)
   const named = namedMachines(moment, plan)
-  const mayTurn = moment.grows && whole.sections.length === 0
+  const mayTurn = moment.grows && chartKindOf(whole) === 'lesson'
   const least =
     mayTurn && moment.isQuestion && plan.layout === 'cable' ? LEGIBLE_SCALE : LEAST_SCALE
   const key = JSON.stringify([width, height, named, wanted, mayTurn, least])
