@@ -192,3 +192,16 @@ test('a link holds Hide the machines, and a new page keeps it', async () => {
   expect(linkedViewpoint(user.state()).hidesMachines).toBe(true)
   expect(pictureOfNewStep(user.state()).hidesCards).toBe(true)
 })
+
+test('two multicasts are told apart by their texts, also on a phone', async () => {
+  const model = await modelOf([
+    '40ms:type:W1:group join workers P1 P2',
+    '200ms:type:W1:group send -a workers add 100',
+    '201ms:type:W2:group send -a workers interest',
+  ])
+  for (const box of Object.values(BOXES)) {
+    const texts = drawn(model, box).texts.map((text) => text.replace(/^(W\d: )?(SEND )?/, ''))
+    expect(texts).toEqual(expect.arrayContaining(['add 100', 'interest']))
+    expect(texts).not.toContain('SEND')
+  }
+})
