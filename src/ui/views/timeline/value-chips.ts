@@ -42,11 +42,17 @@ export function drawValueChips(plot: Plot, rows: readonly Row[]): void {
   const items = itemsInRange(moment, range)
   for (const { node, name, y, height: pitch } of rows) {
     const height = Math.max(LEAST_HEIGHT, Math.min(HEIGHT, pitch - 6))
+    // An arrow that ends on this lane slants, so a chip that is short of room may reach beneath it.
+    const fromArrival = (item: Item): Item => {
+      const [arrival, other] = item.arrivals
+      return arrival?.to === node && !other ? { ...item, at: arrival?.at ?? item.at } : item
+    }
+    const obstacles = items.map(fromArrival)
     let free = 0
     for (const chip of items.filter((each) => each.isValue && each.node === node)) {
       const { at, tone, forms = [] } = chip
-      const end = endOfRoom(chip, items, rows)
-      const [x, limit] = [xOf(at), end < moment.prefix ? xOf(end) : sketch.width]
+      const end = endOfRoom(chip, obstacles, rows)
+      const [x, limit] = [xOf(at), end < moment.prefix ? xOf(end) - CLEARANCE : sketch.width]
       const label = forms.find((form) => x + widthOf(form, height) <= limit) ?? forms.at(-1) ?? ''
       const width = widthOf(label, height)
       const gap = Math.max(0, Math.min(CLEARANCE, (limit - x - width) / 2))
