@@ -124,6 +124,22 @@ test('in random sessions with groups, a lane has the texts that its member took,
   expect(count).toBeGreaterThan(2)
 })
 
+test('an attempt that aborts lends no value to the later commit of the same version', async () => {
+  const session = await watched({
+    parameters: { pool: 1 },
+    interventions: [
+      type(40, 'begin; echo lost > x'),
+      { time: 300e6, action: 'isolate', target: 'W1' },
+      type(400, 'commit'),
+      type(20_000, 'echo kept > x', 'W2'),
+    ],
+  })
+  const cursor = session.model.trace.cursorAfter(session.changes.at(-1).at)
+  expect([...checkChart(session, cursor), ...checkStage(session)]).toEqual(
+    expect.arrayContaining(['lane', 'stage']),
+  )
+})
+
 const STALE = [
   type(40, 'echo old > x'),
   { time: 300e6, action: 'isolate', target: 'F3' },
