@@ -1,13 +1,14 @@
 /**
  * The installed `draw`, in processor time: of the lost reply against a cold start of Mermaid, of every example, and of a long text.
- * Mermaid's time is that of Chromium's processes, without the program that drives them.
+ * Mermaid's time is that of Chromium's processes, and of the Node program that drives them.
  */
+import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { withBrowser } from './browser.ts'
+import { findBrowser } from '../scripts/lib/browser.mjs'
 import { builtCommand, nodeCpuMs } from './built-command.ts'
-import { limitedRatio, median, row } from './statistics.ts'
+import { limitedRatio, median, ratioRow, row } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
 const EXAMPLES = 'src/scenario/examples'
@@ -33,18 +34,15 @@ const LONG_TEXT = [
   ...Array.from({ length: 98 }, (_, i) => (i % 4 === 1 ? 'drop REPLY' : `A add ${1 + (i % 9)}`)),
 ].join('\n')
 
-async function mermaidMs(folder: string): Promise<number> {
-  let ms = 0
-  await withBrowser([], async (browser) => {
-    const page = await browser.newPage()
-    await page.addScriptTag({ path: join(folder, 'dist/mermaid.min.js') })
-    const { svg } = await page.evaluate((text) => mermaid.render('figure', text), LOST_REPLY)
-    if (!svg.includes('REPLY 110')) throw new Error('Mermaid has not drawn the diagram.')
-    const session = await browser.newBrowserCDPSession()
-    const { processInfo } = await session.send('SystemInfo.getProcessInfo')
-    ms = 1000 * processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
-  })
-  return ms
+/** The time of the whole start, and that of Chromium alone. */
+async function mermaidMs(folder: string): Promise<number[]> {
+  const args = ['bench/mermaid-start.mjs', await findBrowser(), folder, LOST_REPLY]
+  const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env
+  const { svg, browserMs, driverMs } = JSON.parse(
+    String(execFileSync(process.execPath, args, { env })),
+  )
+  if (!svg.includes('REPLY 110')) throw new Error('Mermaid has not drawn the diagram.')
+  return [browserMs + driverMs, browserMs]
 }
 
 export default async function bench(): Promise<void> {
@@ -55,10 +53,11 @@ export default async function bench(): Promise<void> {
   if (peer) {
     const rounds: number[][] = []
     for (let round = 0; round < ROUNDS; round++)
-      rounds.push([drawMs(`${EXAMPLES}/lost-reply.txt`), await mermaidMs(peer)])
-    const [own, other] = [0, 1].map((i) => median(rounds.map((round) => round[i])))
+      rounds.push([drawMs(`${EXAMPLES}/lost-reply.txt`), ...(await mermaidMs(peer))])
+    const [own, other, browser] = [0, 1, 2].map((i) => median(rounds.map((round) => round[i])))
     row('Mermaid', `${other.toFixed(0)} ms`)
     limitedRatio('The lost reply, against Mermaid', own / other, 0.25)
+    ratioRow('The lost reply, against Mermaid’s Chromium alone', own / browser)
   } else row('Mermaid', 'not installed')
   for (const name of readdirSync(EXAMPLES).filter((each) => each.endsWith('.txt')))
     timed(name, join(EXAMPLES, name))

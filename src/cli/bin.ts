@@ -1,5 +1,6 @@
 /** The installed `one-machine` command: serves the app, or runs a `sim` command. Bundled into dist-cli/. */
 import { readFileSync } from 'node:fs'
+import { enableCompileCache } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
@@ -26,6 +27,8 @@ async function command(argv: readonly string[]): Promise<number> {
     process.stdout.write(`${SERVE_USAGE}\n${helpText('one-machine')}`)
     return 0
   }
+  // Compiling takes a quarter of a short run, and make starts the command once for each figure.
+  enableCompileCache()
   const { main, reportError } = await import('./main.ts')
   if (argv.includes('--explain')) await collectGarbageSooner()
   if (first !== 'serve' && !first.startsWith('-')) return main(argv, 'one-machine')
