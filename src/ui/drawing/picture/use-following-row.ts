@@ -3,6 +3,14 @@ import { type RefObject, useEffect, useRef } from 'react'
 import type { PictureRun } from './moment.ts'
 import type { Panel } from './scene.ts'
 
+/** Only the picture's own box scrolls. If a phone's page did, the caption above it would leave the screen. */
+function reveal(panel: Element): void {
+  const box = panel.closest('.lesson-drawing')
+  if (!box) return
+  const [own, outer] = [panel.getBoundingClientRect(), box.getBoundingClientRect()]
+  box.scrollTop += Math.min(own.top - outer.top, Math.max(0, own.bottom - outer.bottom))
+}
+
 /** An edit brings another run, and must not scroll its author away from the text. */
 export function useFollowingRow(
   picture: RefObject<SVGSVGElement | null>,
@@ -18,7 +26,7 @@ export function useFollowingRow(
     const isNewRow = plan && plan === last.current.plan && row !== last.current.row && row >= 0
     // The outcome follows the last row.
     for (const each of isNewRow ? drawn.slice(row, row + (isLast ? 2 : 1)).reverse() : [])
-      each.scrollIntoView({ block: 'nearest' })
+      reveal(each)
     last.current = { plan, row }
   }, [picture, plan, row, isLast])
 }
