@@ -98,7 +98,10 @@ export function labelOf(
   const own = distinctForms(item, others)
   const names = isUniform ? own : [kindName(item)]
   const [name = ''] = names
-  const matches = [...new Set(burst.flatMap((arrow) => arrow.matches))]
+  const ofArrows = burst.flatMap((arrow) => arrow.matches)
+  // A highlight of the value would otherwise give a second outline to a label that is shortened to it.
+  const bareValue = ofArrows.length > 0 && own.find((form) => form === item.value)
+  const matches = [...new Set([...ofArrows, ...moment.highlights.of(bareValue || '')])]
   if (isUsersOwn(moment, burst[0] as TiedArrow)) {
     const attempts = attemptsIn([...burst.map((each) => each.item), ...repeats])
     const times = attempts > 1 ? ` × ${attempts}` : ''
