@@ -104,7 +104,7 @@ test('the ending’s result can be read to its end, and its Sandbox says when it
   await page.goBack()
   await page.getByRole('link', { name: 'Open the Sandbox' }).click()
   // The Sandbox has kept the scene, whose lines take the terminal from one workstation to the other.
-  await expect(page.getByText(/^cat note: done/)).toBeVisible()
+  await expect(page.getByText(/^cat note: new \(/)).toBeVisible()
   await button(page, 'Pause').click()
   await expect(button(page, 'Back to the Sandbox')).toBeHidden()
   await button(page, 'Terminal').click()

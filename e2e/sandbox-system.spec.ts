@@ -243,6 +243,6 @@ test('output on W2 leaves W1 where its reader has scrolled', async ({ app, page 
   await expect(screen).toHaveJSProperty('scrollTop', 0)
   await page.getByLabel('Command on W2').fill('pwd')
   await page.keyboard.press('Enter')
-  await expect(rows.last()).toContainText(/pwd.*done/)
+  await expect(rows.last()).toContainText(/pwd.*\/src \(/)
   await expect(screen).toHaveJSProperty('scrollTop', 0)
 })

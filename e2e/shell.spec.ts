@@ -91,7 +91,7 @@ test('typed faults are marked and move no control, and the stage stays above the
   await expect(stage).toBeVisible()
   await type(app, 'echo hi > a')
   await expect(stage).toBeVisible()
-  await expect(stage).toContainText(/\$ echo hi.*F1a v1/)
+  await expect(stage).toContainText(/\$ echo hi.*F1a = hi/)
 
   await type(app, 'sleep 600 &')
   const undo = page.getByRole('button', { name: 'Undo' })
