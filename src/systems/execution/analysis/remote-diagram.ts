@@ -41,7 +41,9 @@ function nameMessages(lesson: Lesson, ownerOf: (file: number) => string): void {
         : labels[0]
     if (type !== 'REPLY') return type === 'DATA' ? 'CODE' : null
     if (code === 'ok')
-      return request === 'read a line' && labels[1] ? { name: labels[1], note: `(${value})` } : labels[1]
+      return request === 'read a line' && labels[1]
+        ? { name: labels[1], note: `(${value})` }
+        : labels[1]
     return request === 'read a line' && code === 'refused'
       ? 'EOF'
       : code === 'killed'
