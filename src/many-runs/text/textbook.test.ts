@@ -25,7 +25,7 @@ const RESULTS = {
   'lost-update-on-a-file': [
     'done in 90.2 ms | 100 (38.3 ms) | 100 (41.7 ms) | done in 77.6 ms | done in 77.6 ms | 150 (38.3 ms)',
   ],
-  'lost-update': ['committed | committed | 1', 'committed | aborted | 1'],
+  'lost-update': ['committed | committed (a lost update) | 1', 'committed | aborted | 1'],
   migration: ['moves to New | fails', 'moves to New | 1'],
   'missed-multicast': ['3 joined | T1 | 2 replies (P3 missed it) | committed'],
   'sender-crashes': ['missed by P3 | missed by P1'],
