@@ -289,6 +289,7 @@ function modelOf(run: LessonRun, lesson: Lesson, draft: Draft): LessonModel {
     transactionNames: draft.transactionNames,
     items: items === all ? unfolded : new Intervals(items),
     unfolded,
+    packets: () => lesson.packets,
     decidedMessages: () =>
       (decided ??= resolve(run, decidedAmong(draft, model), laneOf, outages).filter((item) =>
         [item.node, ...item.arrivals.map(({ to }) => to)].every((node) => lanes.includes(node)),

@@ -17,7 +17,7 @@ import { addSharedReasons, markHousekeeping } from './reasons/index.ts'
 import { indexesOf } from './records.ts'
 import { pushTo } from './sorted.ts'
 
-function defaultStyle({ type, code, text, program }: Packet): MessageStyle {
+export function defaultStyle({ type, code, text, program }: Packet): MessageStyle {
   if (type !== 'SEND' && type !== 'REPLY') return { name: type }
   if (program === 'script' && text) return parseLabel(text)
   return { name: code === '' || code === 'message' ? type : code.toUpperCase() }

@@ -5,7 +5,14 @@ import type { StagePlan } from '../../simulation/trace/stage-plan.ts'
 import type { Work } from '../../simulation/trace/work.ts'
 import type { SystemLevels } from '../inside/level.ts'
 import type { DeclaredBar } from './declared-bar.ts'
-import type { Arrival, GroupOptions, LessonRun, MessageStyle, Stage } from './description.ts'
+import type {
+  Arrival,
+  GroupOptions,
+  LessonRun,
+  MessageStyle,
+  Packet,
+  Stage,
+} from './description.ts'
 import type { Chip, FigureSource, Tone } from './figure.ts'
 import type { MessageFields } from './message-fields.ts'
 import type { ProcessGroup } from './process-groups.ts'
@@ -182,6 +189,8 @@ export interface LessonModel extends LessonRun {
   /** What the sequence diagram draws, with repeats collapsed. */
   readonly items: Intervals<Item>
   readonly unfolded: Intervals<Item>
+  /** Every message that has bytes, whether or not the lesson draws it. */
+  readonly packets: () => readonly Packet[]
   /** The messages that the lesson hides although a decision sends them, such as resends to a machine that is down. */
   readonly decidedMessages: () => readonly Item[]
   /** The same marks and spans, with the summaries in place of the messages. */

@@ -163,7 +163,7 @@ export function collectWork(model: LessonModel, descriptions: readonly WorkDescr
       if (call)
         operations[place] = {
           ...call,
-          ...(remark && { words: `${call.result} (${remark})` }),
+          ...(remark && { remark, words: `${call.result} (${remark})` }),
           sentence: call.sentence ?? sentence,
           isWrong,
           harm,

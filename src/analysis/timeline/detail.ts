@@ -13,7 +13,7 @@ import { isTrack } from './run-tracks.ts'
 import { kindOf } from './session-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
 
-export const isInBuild = ({ sections }: LessonModel, { at }: Item): boolean =>
+export const isInBuild = ({ sections }: LessonModel, { at }: Pick<Item, 'at'>): boolean =>
   latest(sections, at + 1)?.figure === 'activity'
 
 /** In a longer range, the reads and writes of a build's programs would form knots. */

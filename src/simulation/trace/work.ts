@@ -87,6 +87,8 @@ export interface Operation extends Fate {
   readonly shownLabel?: string | undefined
   /** The mark at its start in a sandbox's Diagram, if the text of its call would be unclear there. */
   readonly mark?: string
+  /** What qualifies its result, such as `overlaps a write`. */
+  readonly remark?: string | undefined
   /** What operations of its kind are called in a count, as in “3 of 52 `jobs`”. */
   readonly plural: string
   readonly start: RecordIndex

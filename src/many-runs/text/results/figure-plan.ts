@@ -10,6 +10,7 @@ import { targetEntity } from '../../../analysis/wording/describe-intervention.ts
 import { joinWithAnd } from '../../../base/words.ts'
 import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { holds, valuesOf } from '../../../scenario/document/parameters.ts'
 import { assignmentsIn, parseText } from '../../../scenario/text/parse.ts'
 import type { ParsedText } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
@@ -23,6 +24,7 @@ import { endingOf, type PlannedRun } from './outcome.ts'
 import { describeValues } from './parameter-values.ts'
 import { wordsOf } from './phrase-words.ts'
 import { earliestNs, setupEndNs } from './setup-end.ts'
+import { undrawnKinds } from './undrawn.ts'
 
 export interface PlanOptions {
   /** A saved figure omits the idle machines, on which nobody can click there. */
@@ -35,7 +37,7 @@ function firstDrawnNs(parsed: ParsedText, resolved: ResolvedRun): number {
   return setupEndNs(parsed, resolved) || (waits ? 0 : earliestNs(resolved, 0))
 }
 
-/** The lanes show how many machines there are. */
+/** The lanes show how many machines there are, and a value without an effect would mislead. */
 function headingOf(document: ScenarioDocument, parsed: ParsedText, run: PlannedRun): string {
   const [set = [], compared = []] = [parsed.set, parsed.compare].map((line) =>
     assignmentsIn(line?.text ?? '').map((each) => each.replace(/=.*/, '').toLowerCase()),
@@ -43,7 +45,11 @@ function headingOf(document: ScenarioDocument, parsed: ParsedText, run: PlannedR
   const counts = JSON.stringify(document.hosts.map(({ count }) => count))
   const roles = run.model.cards.flatMap((card) => card.roles.map(({ text }) => `${text}s`))
   const isCount = (key: string): boolean => counts.includes(`"${key}"`) || roles.includes(key)
-  const values = document.switches.flatMap(({ key, default: usual }) =>
+  const all = valuesOf(document, run.inputs.parameters)
+  const used = document.switches.filter(({ usedWhen = [] }) =>
+    usedWhen.every((condition) => holds(condition, all)),
+  )
+  const values = used.flatMap(({ key, default: usual }) =>
     compared.includes(key.toLowerCase()) || (set.includes(key.toLowerCase()) && !isCount(key))
       ? describeValues(document, { [key]: run.inputs.parameters[key] ?? usual })
       : [],
@@ -92,11 +98,19 @@ const unusedNote = (words: readonly string[]): string =>
     ? `Nothing can be hidden for ${joinWithAnd(words.map((each) => `“${each}”`))}.`
     : ''
 
-/** The last message to reach a machine before harm is done there. */
-const bringing = (messages: readonly Item[], { at, host }: HarmMark): Item | undefined =>
-  messages.findLast(({ arrivals }) =>
-    arrivals.some((each) => each.to.host === host && each.at <= at && !each.lost),
+/** The last message to reach a machine before harm is done there. A periodic one counts only if the harm is done as it arrives. */
+function bringing(model: LessonModel, { at, host }: HarmMark): Item | undefined {
+  const { trace, unfolded } = model
+  return unfolded.all.findLast((item) =>
+    item.arrivals.some(
+      (each) =>
+        each.to.host === host &&
+        each.at <= at &&
+        !each.lost &&
+        (!periodicOf(model).has(item.at) || trace.time(each.at) === trace.time(at)),
+    ),
   )
+}
 
 const machinesNamed = ({ cards }: LessonModel, word: string): LessonNode[] =>
   cards.filter(({ id, name }) => [id, name].some((each) => wordsOf(each) === wordsOf(word)))
@@ -134,7 +148,7 @@ export function figurePlan(
     .filter((each) => !isCall(each) && !isTyped(each))
   const kept = distinct([
     ...struckBy(model, messages, faults),
-    ...marks.flatMap((mark) => bringing(messages, mark) ?? []),
+    ...marks.flatMap((mark) => bringing(model, mark) ?? []),
   ])
   const fromNs = Math.min(
     firstDrawnNs(parsed, resolved),
@@ -167,12 +181,15 @@ export function figurePlan(
     (card) => !needed.includes(card.host) && (hidden.includes(card) || isIdle(card.host)),
   )
   const hasSetup = parsed.steps.some(({ isSetup }) => isSetup)
+  const drawn = new Set(inView.filter(draws).map(nameOf))
+  const periodic = inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)
   const omissions = noteOf([
     ['', hasSetup ? ['the setup'] : []],
     ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
     ['', inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])],
     ['', inView.some((each) => isInBuild(model, each)) ? ['most messages of the build'] : []],
-    ['periodic', inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)],
+    ['', undrawnKinds(model, fromNs, endNs, drawn)],
+    [periodic.some((name) => drawn.has(name)) ? 'other periodic' : 'periodic', periodic],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])
   const unused = parsed.hidden.filter(

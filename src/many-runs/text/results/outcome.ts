@@ -1,6 +1,6 @@
 /** How a scenario's run ends, in the words of its checks and operations. */
 
-import type { InvariantStatus } from '../../../analysis/invariants.ts'
+import { type InvariantStatus, invariantsAt } from '../../../analysis/invariants.ts'
 import type { HarmMark, Outcome } from '../../../analysis/lesson/figure-plan.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { machineNamer } from '../../../analysis/lesson/work.ts'
@@ -41,16 +41,22 @@ function firstViolation(model: LessonModel, prefix: number): InvariantStatus | u
     .sort((a, b) => (a.record ?? 0) - (b.record ?? 0))[0]
 }
 
+/** Liveness is judged when the run ends, which is after its final picture. */
+const unmetAim = (model: LessonModel): InvariantStatus | undefined =>
+  invariantsAt(model, model.trace.length).find(
+    ({ kind, state }) => kind === 'liveness' && state === 'violated',
+  )
+
 /** An operation's own sentence tells its final fate, which may lie beyond the picture. */
 function sentenceOf(model: LessonModel, result: Result, prefix: number): string {
   const { action, operation, words } = result
-  const { sentence, end, revision } = operation
+  const { sentence, remark, end, revision } = operation
   const isFinal = !revision && (end === NONE || knownAt(operation) < prefix)
   // Of a command, the sentence says only that it succeeds.
   const tells = sentence && isFinal && (!isTyped(action) || isHarmful(result))
   return withStop(
     tells
-      ? withoutMarks(sentence)
+      ? withoutMarks(remark ? `${sentence} (${remark})` : sentence)
       : `${machineNamer(model)(action.target)}’s “${action.text}”: ${words}`,
   )
 }
@@ -115,8 +121,10 @@ export function endingOf(run: PlannedRun, endNs: number): Ending {
 
   function outcomeAt(cursor: Cursor): Outcome | undefined {
     const [prefix, isOver] = [trace.prefix(cursor), cursor.time >= endNs]
-    const [results, violation] = [resultsAt(prefix, isOver), firstViolation(model, prefix)]
+    const results = resultsAt(prefix, isOver)
     const harmful = results.find(isHarmful)
+    const violation =
+      firstViolation(model, prefix) ?? (isOver && !harmful ? unmetAim(model) : undefined)
     if (harmful || violation) {
       const what = harmful
         ? sentenceOf(model, harmful, prefix)

@@ -20,6 +20,8 @@ export type Outcome = NonNullable<ScenarioDocument['outcomes']>[number]
 interface ParameterOptions {
   /** Tells a student what the parameter changes, in whole sentences. */
   readonly description: string
+  /** It has an effect only if these hold. */
+  readonly usedWhen?: readonly Condition[]
   /** For a new parameter of a released Python lesson. See `added` in docs/scenario-format.md. */
   readonly added?: readonly string[]
 }

@@ -32,6 +32,10 @@ const parameterBase = {
   ),
   label: required(label, 'The name that the page shows.'),
   says: optional(sentence, 'One sentence on what the parameter changes.'),
+  usedWhen: optional(
+    list(condition, 8, 1),
+    'The parameter has an effect only if these conditions hold. Otherwise a scenario’s heading omits it.',
+  ),
   added: optional(
     list(camel, 8),
     'For a parameter added after a release: the new arguments and options bound to it. At its default it is left out of the fingerprint.',

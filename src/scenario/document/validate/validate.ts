@@ -113,6 +113,8 @@ function checkNames(document: ScenarioDocument): void {
 function checkParameters(document: ScenarioDocument): void {
   document.switches.forEach((each, i) => {
     const place = `switches[${i}] ${quoteValue(each.key)}`
+    for (const condition of each.usedWhen ?? [])
+      checkCondition(document, condition, `${place}: usedWhen`)
     if (each.kind === 'choice') checkChoice(document, each, place)
     else if (each.min > each.max) throw new Refusal(place, 'min is more than max')
     else if (!(each.default >= each.min && each.default <= each.max))

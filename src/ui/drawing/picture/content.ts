@@ -6,7 +6,7 @@ import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { positionAt } from '../../../analysis/lesson/position.ts'
 import { applySummaries, withSubject } from '../../../analysis/lesson/subject.ts'
 import type { Figures, Shown } from './division.ts'
-import { withChosenEvent } from './figures/chosen-event.ts'
+import { withChosenEvent, withHint } from './figures/chosen-event.ts'
 import { cacheLayout } from './layout-cache.ts'
 import { type Moment, momentOf, type PictureRun, type PictureStep } from './moment.ts'
 import type { View } from './scene.ts'
@@ -32,9 +32,10 @@ function figureAt(
     )
       return { ...figure, to: Math.min(figure.to, ROOM_AFTER_STEP * until) }
     if (figure.type !== 'events') return figure
+    const hinted = isRunByHand(model) && !show.isSaved ? withHint(figure) : figure
     // In a sandbox, an arrow must not give away where its message is going to arrive.
     return withChosenEvent(
-      show.mode === 'sandbox' ? { ...figure, goals: new Map() } : figure,
+      show.mode === 'sandbox' ? { ...hinted, goals: new Map() } : hinted,
       event,
     )
   }

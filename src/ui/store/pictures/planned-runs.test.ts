@@ -80,7 +80,7 @@ test.each([
   const labelled = rows.flatMap(({ sketch }) => sketch.targets.map(({ record }) => record))
   const missing = wanted.filter(({ at }) => !labelled.includes(at))
   expect(new Set(missing.map(({ label }) => label.slice(0, 4)))).toEqual(new Set(['PING', 'VIEW']))
-  expect(words('Outcome')).toMatch(/Omitted: periodic PING.*VIEW/)
+  expect(words('Outcome')).toMatch(/Omitted: other periodic PING.*VIEW/)
   expect(rows.length).toBeGreaterThan(1)
   expect(size.height).toBeGreaterThan(box.height)
   expect(chart).not.toContain('Earlier')
@@ -119,6 +119,11 @@ test('the chart and Replay begin after the setup', async () => {
   await act(() => replay(store))
   expect(state().cursor.time).toBe(state().inputs.interventions[1].time - 1)
   expect(progressWords(state())).toBe('0 of 1')
+})
+
+test('on the page, a figure of events invites the user to choose one', async () => {
+  const { words } = await figureOf('system lamport-clocks\nP1 send P2\nP3 send P2')
+  expect(words('')).toContain('Choose an event')
 })
 
 test('with room to spare, the labels grow as a lesson’s do', async () => {

@@ -153,8 +153,6 @@ def timestamps():
     if len(drawn["events"]) < len(history("events")):
         drawn["title"] += f" of the latest {MOST_SHOWN} events"
     drawn["title"] += " (not to scale)"
-    if BY_HAND and len(drawn["events"]) > 1 and drawn["notes"] == [""]:
-        drawn["notes"] = [("Choose an event to see those concurrent with it", "muted")]
     return with_cones(drawn) if BY_HAND and CHOSEN != "f" else drawn
 
 

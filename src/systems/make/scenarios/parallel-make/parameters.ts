@@ -1,11 +1,14 @@
 import {
   choiceParameter,
+  is,
   numberParameter,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import { placements } from '../../../execution/scenarios/shared.ts'
 
 export const VIRTUAL_MAX = 64
+
+const WITH_RUN_SERVER = [is('placement', 'run-server')]
 
 export const parameters: readonly Parameter[] = [
   numberParameter('processors', 'Processors', [1, 4, 64], { description: 'Workers in the pool.' }),
@@ -65,12 +68,14 @@ export const parameters: readonly Parameter[] = [
   }),
   numberParameter('virtualProcessors', 'Virtual processors', [1, 4, 64], {
     description: 'Concurrent jobs, as with make -j. Used only with the run server.',
+    usedWhen: WITH_RUN_SERVER,
   }),
   numberParameter('pollSeconds', 'Polling interval', [1, 5, 30], {
     description: 'How often the run server polls each host’s load.',
+    usedWhen: WITH_RUN_SERVER,
     unit: 's',
   }),
-  placements,
+  { ...placements, usedWhen: WITH_RUN_SERVER },
   choiceParameter('answers', 'A chosen host replies', {
     description: 'Replying at the start is a bug: make then treats an unfinished target as built.',
     values: { 'when-done': 'when the job is done', 'when-begun': 'when it begins' },

@@ -1,9 +1,12 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   numberParameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import type { Parameter } from '../../../../scenario/document/document.ts'
+
+const WITH_QUORUMS = [is('scheme', 'quorum')]
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('scheme', 'Replication protocol', {
@@ -13,9 +16,11 @@ export const parameters: readonly Parameter[] = [
   }),
   numberParameter('r', 'Read quorum R', [1, 3, 7], {
     description: 'Replicas that must answer a read. Only used with quorums.',
+    usedWhen: WITH_QUORUMS,
   }),
   numberParameter('w', 'Write quorum W', [1, 3, 7], {
     description: 'Replicas that must store a write. Only used with quorums.',
+    usedWhen: WITH_QUORUMS,
   }),
   choiceParameter('happens', 'Failure', {
     description: 'Replicas crash or restart, or a partition separates S4, S5 and B from the rest.',
@@ -44,6 +49,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('writeBack', 'Read write-back', {
     description:
       'Whether a quorum read stores its result at W replicas before it returns. Without it, reads are not linearizable.',
+    usedWhen: WITH_QUORUMS,
     values: { off: 'off', on: 'on' },
     default: 'off',
     fix: 'on',
@@ -56,6 +62,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('writers', 'Writes are made by', {
     description:
       'With one writer, B sends its writes to A. Otherwise each client contacts the replicas itself, and A uses odd version numbers and B even ones. Only used with quorums.',
+    usedWhen: WITH_QUORUMS,
     values: { one: 'one writer on A', each: 'each client itself' },
   }),
   choiceParameter('restart', 'Restart writers', {

@@ -33,10 +33,10 @@ def bar(r):
     if not (BY_HAND and MERGE == "lww" and r.state):
         return (label, tone)
     # The timestamps decide the merge. Stored steps find the bar by its label without them.
-    stamped = f"{text} ({min(r.state)[0]:.0f} ms)"
+    stamp = f"{min(r.state)[0]:.0f} ms"
     if own and own[0][0] == "add" and own[0][1] not in r.cart:
-        return [(f"adds {own[0][1]}, but keeps the later {stamped}", "loss"), label]
-    return [(label[:-len(text)] + stamped, tone), label]
+        return [(f"adds {own[0][1]}, but keeps {text} (later timestamp: {stamp})", "loss"), label]
+    return [(f"{label} ({stamp})", tone), label]
 
 
 def contents(state, **rest):

@@ -1,4 +1,5 @@
 /** Shows how the events of a figure are related to one that the user has chosen. */
+import { chipText } from '../../../../analysis/lesson/chip.ts'
 import type { Events } from '../../../../analysis/lesson/figure.ts'
 import { joinWithAnd } from '../../../../base/words.ts'
 
@@ -29,6 +30,14 @@ function whyConcurrent({ lanes }: Events, one: Event, other: Event): string {
   return own && others
     ? `because ${nameOf(one)} is higher in ${own}’s entry, but ${nameOf(other)} in ${others}’s`
     : `because no path leads from ${nameOf(one)} to ${nameOf(other)}, or back`
+}
+
+/** The hint takes a line that the figure has left empty, so that nothing moves. */
+export function withHint<Figure extends Events>(figure: Figure): Figure {
+  const { selectable, events, notes = [] } = figure
+  if (!selectable || events.length < 2 || notes.length !== 1 || notes.some(chipText)) return figure
+  const text = 'Choose an event to see those concurrent with it'
+  return { ...figure, notes: [{ text, tone: 'muted' }] }
 }
 
 /** The figure's own cuts and notes may be about another event, so they give way. */

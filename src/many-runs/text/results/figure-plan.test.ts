@@ -1,0 +1,103 @@
+// A saved figure's heading, outcome and footnote say what is so in its run.
+import { globSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { expect, test } from 'vitest'
+import { packetsOf } from '../../../analysis/lesson/packets.ts'
+import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { systemIn } from '../../../scenario/text/parse.ts'
+import { resolvedText } from '../../../testing/runs/resolved-text.ts'
+import { scenarioFigure } from '../../../ui/teaching/share/figure/scenario-figure.ts'
+import { recordRun } from '../../what-if/recorded-run.ts'
+import { figurePlan } from './figure-plan.ts'
+
+const FILES = globSync('src/{scenario/examples,testing/fixtures/blackboard}/*.txt').sort()
+const textOf = (name) =>
+  readFileSync(
+    FILES.find((file) => basename(file, '.txt') === name),
+    'utf8',
+  )
+
+async function planned(text) {
+  const document = libraryDocument(systemIn(text) ?? 'whole-system')
+  const { runs, problems } = await resolvedText(text)
+  expect(problems).toEqual([])
+  return runs.map(({ run, ...resolved }) => {
+    const plan = figurePlan(document, text, resolved, run, { isSaved: true })
+    const cursor = { time: resolved.endNs, ordinal: -1 }
+    const isInView = (at) =>
+      plan.fromNs <= run.model.trace.time(at) && run.model.trace.time(at) <= resolved.endNs
+    const messages = run.model.unfolded.all.filter(
+      ({ type, at }) => type === 'message' && isInView(at),
+    )
+    const outcome = plan.outcomeAt(cursor)
+    return { document, run, resolved, cursor, plan, outcome, messages, isInView }
+  })
+}
+
+async function savedWords(text) {
+  const [{ document, resolved, cursor }] = await planned(text)
+  // The runs that resolve a text have no figures of their own.
+  const runs = [{ run: await recordRun(document, resolved.inputs), resolved, cursor }]
+  const { panels } = await scenarioFigure({ document, title: '', text, runs, hasMachines: false })
+  return panels.flatMap(({ sketch }) => sketch.shapes.flatMap((each) => each.text ?? [])).join(' ')
+}
+
+test.each(FILES)('%s names every frame without an arrow, and marks a violation', async (file) => {
+  for (const { run, plan, outcome, messages, isInView } of await planned(
+    readFileSync(file, 'utf8'),
+  )) {
+    const undrawn = packetsOf(run.model).filter(
+      ({ entity, exchange, sent }) =>
+        entity !== exchange && isInView(sent) && !messages.some(({ at }) => at === sent),
+    )
+    for (const { type, code, isRetransmission } of undrawn) {
+      const request = isRetransmission ? 'retransmissions' : code.toUpperCase()
+      expect(plan.note).toContain({ SEND: request, REPLY: 'replies' }[type] ?? type)
+    }
+    if (undrawn.length === 0) expect(plan.note).not.toContain('some ')
+    if (run.summary.violations.length > 0) expect(outcome.isHarm).toBe(true)
+  }
+})
+
+test.each([
+  ['coordinator-crashes', 'Omitted: OK; some retransmissions and REPLY-PENDING.'],
+  ['lost-update', 'Omitted: GET SUCCESSOR, some replies and PUT BLOCK.'],
+])('the footnote of %s says what happens in its gaps', async (name, note) => {
+  const [{ plan }] = await planned(textOf(name))
+  expect(plan.note).toBe(note)
+})
+
+test('a heading omits the values that its run does not use', async () => {
+  const text = textOf('stale-lazy').replace('r=2 w=2', 'r=2 w=2 writeBack=on writers=each')
+  const [lazy, quorum] = await planned(text)
+  expect(lazy.plan.heading).toBe('Replication protocol: lazy replication')
+  expect(quorum.plan.heading).toContain('Read quorum R: 2 · Write quorum W: 2')
+  const [other] = await planned(textOf('stale-lazy').replace('r=2 w=2', 'r=3 w=1'))
+  const story = ({ run, messages }) =>
+    messages.map(({ at, label }) => [run.model.trace.time(at), label])
+  expect(story(other)).toEqual(story(lazy))
+})
+
+test('an outcome keeps the remark on its result', async () => {
+  const [, { outcome }] = await planned(textOf('stale-lazy'))
+  expect(outcome.text).toContain('A reads v1 “new” (overlaps a write).')
+})
+
+test('a violation of liveness stands under the final picture, and no earlier', async () => {
+  const [, { outcome, plan }] = await planned(textOf('split-brain'))
+  expect(outcome.text).toMatch(/^C1 still waits for a reply\. This violates “Every call returns/)
+  expect(plan.outcomeAt({ time: plan.endNs - 1, ordinal: -1 })).toBeUndefined()
+})
+
+test('a skewed clock makes only a timestamp later, and idle gossip is not drawn', async () => {
+  const [{ plan, messages }] = await planned(textOf('lww-skew'))
+  expect(messages.filter(plan.draws)).toHaveLength(2)
+  expect(plan.note).toBe('Omitted: other periodic CART.')
+  expect(await savedWords(textOf('lww-skew'))).toMatch(/keeps milk \(later timestamp: 561\sms\)/)
+})
+
+test('a saved figure has no hint', async () => {
+  const words = await savedWords('system lamport-clocks\nP1 send P2\nP3 send P2')
+  expect(words).toContain('Lamport timestamps')
+  expect(words).not.toContain('Choose')
+})

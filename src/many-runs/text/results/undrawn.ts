@@ -1,0 +1,36 @@
+/** Names the messages on the network for which a lesson has no arrow, so that no gap in a figure passes for silence. */
+
+import { defaultStyle } from '../../../analysis/lesson/defaults.ts'
+import type { Packet } from '../../../analysis/lesson/description.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import { isInBuild } from '../../../analysis/timeline/detail.ts'
+
+/** More would not be read. */
+const MOST_KINDS = 6
+
+function kindOf(packet: Packet, drawn: ReadonlySet<string>): string {
+  const { type, isRetransmission } = packet
+  if (type === 'REPLY') return 'some replies'
+  if (type === 'SEND' && isRetransmission) return 'some retransmissions'
+  const { name = type } = defaultStyle(packet)
+  return drawn.has(name) ? `some ${name}` : name
+}
+
+/** `drawn` has the names of the figure's arrows. A build has its own remark. */
+export function undrawnKinds(
+  model: LessonModel,
+  fromNs: number,
+  endNs: number,
+  drawn: ReadonlySet<string>,
+): string[] {
+  const { trace, unfolded } = model
+  const arrows = new Set(unfolded.all.flatMap(({ type, at }) => (type === 'message' ? at : [])))
+  const undrawn = model
+    .packets()
+    // A message within one machine has no frame, and its exchange stands for it.
+    .filter(({ entity, exchange, sent }) => entity !== exchange && !arrows.has(sent))
+    .filter(({ sent }) => fromNs <= trace.time(sent) && trace.time(sent) <= endNs)
+    .filter(({ sent }) => !isInBuild(model, { at: sent }))
+  const kinds = [...new Set(undrawn.map((packet) => kindOf(packet, drawn)))]
+  return kinds.length > MOST_KINDS ? [...kinds.slice(0, MOST_KINDS - 1), 'others'] : kinds
+}
