@@ -21,8 +21,9 @@ async function planned(text) {
   const document = libraryDocument(systemIn(text) ?? 'whole-system')
   const { runs, problems } = await resolvedText(text)
   expect(problems).toEqual([])
-  return runs.map(({ run, ...resolved }) => {
-    const plan = figurePlan(document, text, resolved, run, { isSaved: true })
+  return runs.map(({ run, ...resolved }, i) => {
+    const first = i > 0 ? runs[0].run.model : undefined
+    const plan = figurePlan(document, text, resolved, run, { isSaved: true, first })
     const cursor = { time: resolved.endNs, ordinal: -1 }
     const isInView = (at) =>
       plan.fromNs <= run.model.trace.time(at) && run.model.trace.time(at) <= resolved.endNs
@@ -81,6 +82,13 @@ test('a heading omits the values that its run does not use', async () => {
 test('an outcome keeps the remark on its result', async () => {
   const [, { outcome }] = await planned(textOf('stale-lazy'))
   expect(outcome.text).toContain('A reads v1 “new” (overlaps a write).')
+})
+
+test('a cure names the invariant that only the first run violates', async () => {
+  const [, cure] = await planned(textOf('two-orders'))
+  expect(cure.outcome.text).toMatch(/This does not violate “total order”\.$/)
+  const [, same] = await planned(textOf('two-orders').replace('ordering=pb', 'replicas=4'))
+  expect(same.outcome.text).toMatch(/This violates “total order”\.$/)
 })
 
 test('a violation of liveness stands under the final picture, and no earlier', async () => {

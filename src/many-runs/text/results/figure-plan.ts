@@ -29,6 +29,8 @@ import { undrawnKinds } from './undrawn.ts'
 export interface PlanOptions {
   /** A saved figure omits the idle machines, on which nobody can click there. */
   readonly isSaved?: boolean | undefined
+  /** For a compared run, the model of the first run. */
+  readonly first?: LessonModel | undefined
 }
 
 /** An author who begins with a wait wants to show what the machines do by themselves. */
@@ -69,6 +71,16 @@ const hostsIn = ({ cards }: LessonModel, words: string): EntityId[] => {
   return cards.flatMap(({ id, name, host }) =>
     all.includes(id.toLowerCase()) || all.includes(name.toLowerCase()) ? host : [],
   )
+}
+
+const faultsIn = ({ trace }: LessonModel, interventions: readonly Intervention[]): Intervention[] =>
+  injectedIn(trace, interventions)
+    .map(({ intervention }) => intervention)
+    .filter((each) => !isCall(each) && !isTyped(each))
+
+function addedTo({ inputs }: ResolvedRun, actions: readonly Intervention[]): Intervention[] {
+  const written = inputs.interventions.map(formatIntervention)
+  return actions.filter((each) => !written.includes(formatIntervention(each)))
 }
 
 function struckBy(model: LessonModel, messages: readonly Item[], faults: Intervention[]): Item[] {
@@ -134,18 +146,15 @@ export function figurePlan(
   text: string,
   resolved: ResolvedRun,
   run: PlannedRun,
-  { isSaved = false }: PlanOptions = {},
+  { isSaved = false, first }: PlanOptions = {},
 ): FigurePlan {
   const { model, inputs, interventions = inputs.interventions } = run
   const [{ trace, cards }, { endNs }] = [model, resolved]
   const parsed = parseText(text, runsShell(document))
-  const written = resolved.inputs.interventions.map(formatIntervention)
-  const added = inputs.interventions.filter((each) => !written.includes(formatIntervention(each)))
-  const { marks, outcomeAt } = endingOf(run, endNs)
+  const added = addedTo(resolved, inputs.interventions)
+  const { marks, outcomeAt } = endingOf(run, endNs, first)
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')
-  const faults = injectedIn(trace, interventions)
-    .map(({ intervention }) => intervention)
-    .filter((each) => !isCall(each) && !isTyped(each))
+  const faults = faultsIn(model, interventions)
   const kept = distinct([
     ...struckBy(model, messages, faults),
     ...marks.flatMap((mark) => bringing(model, mark) ?? []),

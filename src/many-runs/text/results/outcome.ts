@@ -1,6 +1,11 @@
 /** How a scenario's run ends, in the words of its checks and operations. */
 
-import { type InvariantStatus, invariantsAt } from '../../../analysis/invariants.ts'
+import {
+  hasFailed,
+  type InvariantStatus,
+  invariantsAt,
+  isNotJudged,
+} from '../../../analysis/invariants.ts'
 import type { HarmMark, Outcome } from '../../../analysis/lesson/figure-plan.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { machineNamer } from '../../../analysis/lesson/work.ts'
@@ -46,6 +51,13 @@ const unmetAim = (model: LessonModel): InvariantStatus | undefined =>
   invariantsAt(model, model.trace.length).find(
     ({ kind, state }) => kind === 'liveness' && state === 'violated',
   )
+
+/** A cure's own result may be equally true of the harm, so it names the invariant that only the first run violates. */
+function cureOf(model: LessonModel, first: LessonModel): string {
+  const { id } = firstViolation(first, first.trace.length) ?? {}
+  const own = invariantsAt(model, model.trace.length).find((each) => each.id === id)
+  return own && !hasFailed(own) && !isNotJudged(own) ? `This does not violate “${own.label}”.` : ''
+}
 
 /** An operation's own sentence tells its final fate, which may lie beyond the picture. */
 function sentenceOf(model: LessonModel, result: Result, prefix: number): string {
@@ -109,9 +121,10 @@ export interface Ending {
   outcomeAt(cursor: Cursor): Outcome | undefined
 }
 
-export function endingOf(run: PlannedRun, endNs: number): Ending {
+export function endingOf(run: PlannedRun, endNs: number, first?: LessonModel): Ending {
   const { model } = run
   const { trace } = model
+  const cure = first ? cureOf(model, first) : ''
   const all = [...actionResults(run, model)]
   const resultsAt = (prefix: number, isSettled: boolean): Result[] =>
     all.flatMap(([action, resultAt]) => {
@@ -135,7 +148,7 @@ export function endingOf(run: PlannedRun, endNs: number): Ending {
     const told = results.filter((each) => each.state !== 'done' || each === results.at(-1))
     const sentences = new Set(told.map((each) => sentenceOf(model, each, prefix)))
     const text = [...sentences].slice(-MOST_SENTENCES).join(' ')
-    return isOver && text ? { text, isHarm: false } : undefined
+    return isOver && text ? { text: `${text} ${cure}`.trim(), isHarm: false } : undefined
   }
 
   return { marks: marksOf(model, resultsAt(trace.length, true).filter(isHarmful)), outcomeAt }

@@ -54,7 +54,9 @@ test('both runs have a heading and their outcome', async () => {
     'Run 2: Duplicate filter: on disk: at most once',
   ])
   expect(words('Outcome')).toMatch(/✕ ADD 5 is executed twice.*violates “at-most-once execution”/)
-  expect(words('Outcome', 2)).toMatch(/^ADD 5 is executed once and returns 105/)
+  expect(words('Outcome', 2)).toMatch(
+    /^ADD 5 is executed once and returns 105\. This does not violate “at-most-once execution”/,
+  )
   expect(chart).toContain('(executed twice)')
 })
 

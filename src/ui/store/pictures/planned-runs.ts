@@ -16,7 +16,9 @@ import { setScenarioFigures } from './scenario-figures.ts'
 
 const plansOf = cached((_: ResolvedScenario) => new WeakMap<LessonModel, FigurePlan>())
 
-function planOf(state: AppState, model: LessonModel, isCompared: boolean): FigurePlan | undefined {
+/** `first` is given for the compared run. */
+function planOf(state: AppState, model: LessonModel, first?: LessonModel): FigurePlan | undefined {
+  const isCompared = first !== undefined
   const { document, ownScenario } = state
   const [scenario, run] = [ownScenario?.resolved, isCompared ? state.other : state.run]
   const resolved = isCompared ? scenario?.compared : scenario?.main
@@ -25,7 +27,13 @@ function planOf(state: AppState, model: LessonModel, isCompared: boolean): Figur
   const endNs = (): number => (isCompared ? resolved.endNs : replayEndNs(state))
   const plan =
     plansOf(scenario).get(model) ??
-    figurePlan(document, scenario.text, { ...resolved, endNs: endNs() }, { ...run, model })
+    figurePlan(
+      document,
+      scenario.text,
+      { ...resolved, endNs: endNs() },
+      { ...run, model },
+      { first },
+    )
   plansOf(scenario).set(model, plan)
   return plan
 }
@@ -34,7 +42,7 @@ function runsOf(state: AppState, runs: PictureRun[]): PictureRun[] {
   const isOwnComparison = runs.length > 1 && state.comparison?.kind !== 'text'
   if (!isClocked(state.mode) || state.inside || state.topic !== null || isOwnComparison) return runs
   return runs.map((run, i) => {
-    const plan = planOf(state, run.model, i > 0)
+    const plan = planOf(state, run.model, i > 0 ? runs[0]?.model : undefined)
     return plan ? withPlan(run, plan, runs.length > 1 ? i + 1 : undefined) : run
   })
 }

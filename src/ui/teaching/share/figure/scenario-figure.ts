@@ -49,7 +49,8 @@ function pictureOf(
     title,
     step: { ...step, figures, show, place: 'below' },
   }
-  const plan = text && resolved && figurePlan(document, text, resolved, run, { isSaved: true })
+  const options = { isSaved: true, first: i > 0 ? other?.model : undefined }
+  const plan = text && resolved && figurePlan(document, text, resolved, run, options)
   const picture = plan ? withPlan(plain, plan, other && i + 1) : plain
   return runsShell(document) ? withChart(picture, 'timeline', { isLive: true }) : picture
 }
