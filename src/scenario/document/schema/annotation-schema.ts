@@ -166,6 +166,8 @@ export const annotation = objectOf({
   runs: v.exactOptional(list(objectOf({ title, ...run }), LIMITS.storySteps)),
   /** The index of the step whose picture the takeaway repeats. */
   takeawayStep: v.exactOptional(wholeNumber(0, LIMITS.storySteps)),
+  /** Where the setup ends in the scenario that its steps were made of, ns. Their words number the transactions from there. */
+  setupEndNs: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
 })
 
 export type Annotation = v.InferOutput<typeof annotation>

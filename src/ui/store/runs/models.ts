@@ -46,14 +46,19 @@ export function awaitsSecondRun(state: AppState): boolean {
   return !state.comparison && rivalRun(state) === undefined
 }
 
-/** Tells a new trace where its scenario's setup ends. An edit may move that without changing the run, whose names are then made anew. */
+/** Tells a new trace where the setup of its scenario, or of the pages made of one, ends. An edit may move that without changing the run, whose names are then made anew. */
 function setupFollower(): (state: Store) => void {
   const told = new WeakMap<Trace, number>()
   return (state) => {
     const { run, other, document, inputs, comparison, pendingOther, runs } = state
-    for (const each of [run, comparison?.kind === 'text' ? other : null]) {
+    const ofPages = state.annotation?.setupEndNs
+    // The model of a later page's run may be built before that is on screen.
+    if (ofPages)
+      for (const each of state.prepared.values())
+        if (each && !told.has(each.trace)) each.trace.setupEndNs = ofPages
+    for (const each of [run, ofPages || comparison?.kind === 'text' ? other : null]) {
       if (!each || !document) continue
-      const ns = scenarioFigures()?.setupEndNs(state, each === other) ?? 0
+      const ns = ofPages ?? scenarioFigures()?.setupEndNs(state, each === other) ?? 0
       const known = told.get(each.trace)
       const isCurrent = each === other ? !pendingOther : each.inputs === inputs
       if (known === ns || (known !== undefined && !isCurrent)) continue

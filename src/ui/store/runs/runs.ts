@@ -343,7 +343,11 @@ export class Runs {
     if (!document) return
     this.preparing = null
     const fail = (sentence: string): void => notify({ sentence: asSentence(sentence) })
-    const listener = collect(inputs, document, done, fail, run?.trace)
+    const numbered = (ahead: RunView): void => {
+      ahead.trace.setupEndNs = run?.trace.setupEndNs ?? 0
+      done(ahead)
+    }
+    const listener = collect(inputs, document, numbered, fail, run?.trace)
     this.main.run({ inputs, document, level: 'everything' }, listener)
   }
 

@@ -102,7 +102,7 @@ function stepOfRow(
   }
 }
 
-/** Each page ends where Next rests in a replay. Instructions come first, on a page of their own. */
+/** Each page ends where Next rests in a replay, so the setup has none. Instructions come first, on a page of their own. */
 export function stepsOfActions(state: AppState): AnnotatedStep[] {
   const model = lessonModelOf(state.run)
   if (!model) return []
@@ -111,7 +111,9 @@ export function stepsOfActions(state: AppState): AnnotatedStep[] {
     held: null,
     cursor: { time: replayEndNs(state), ordinal: -1 },
   })
-  const rows = all.filter(({ actions }) => actions.length > 0)
+  const rows = all.filter(
+    ({ actions, time }) => actions.length > 0 && time >= model.trace.setupEndNs,
+  )
   const steps = rows.map((row, i) => {
     const next = rows[i + 1]
     const silent = all.slice(all.indexOf(row) + 1, next && all.indexOf(next))

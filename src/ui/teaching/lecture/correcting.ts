@@ -34,6 +34,7 @@ export function startCorrection(store: StoreApi<Store>, step: OwnStep): void {
     title: '',
     takeaway: '',
     steps,
+    ...(annotation.setupEndNs && { setupEndNs: annotation.setupEndNs }),
     ...(base.document.names !== undefined && { runs }),
   }
   state.openRun({

@@ -175,12 +175,14 @@ export async function rowsOfSteps(
   const model = lessonModelOf(state.run)
   if (!document || !state.inputs || !model) return []
   const title = state.ownScenario ? shownTitle(state.ownScenario) : ''
+  const { setupEndNs } = model.trace
   const annotation = {
     title,
     takeaway: '',
     steps: steps.map((step) => withEvents({ ...step, run: 0 }, model)),
     run: usualRun(document),
     runs: [{ title: '', ...annotatedRun(document, inputsOfBase(state, state.inputs)) }],
+    ...(setupEndNs > 0 && { setupEndNs }),
   }
   const place = { cursor: BEGIN, selection: null, view: USUAL_VIEW }
   const inputs = defaultInputs(document)

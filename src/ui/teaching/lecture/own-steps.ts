@@ -99,8 +99,11 @@ export const replaceRun = (
     return withRuns(moved, host, runsOf(host).with(runIndex(host), named))
   })
 
+/** All steps of a lesson number their transactions from the end of one setup. */
 const haveSameScenario = (a: Row, b: Row): boolean =>
-  a.step !== undefined && dequal(a.opening?.base?.document, b.opening?.base?.document)
+  a.step !== undefined &&
+  dequal(a.opening?.base?.document, b.opening?.base?.document) &&
+  a.opening?.annotation?.setupEndNs === b.opening?.annotation?.setupEndNs
 
 /** Whether the steps of `host`'s run show the same in `run`, because that only goes on after them. */
 function fitsRun(rows: readonly Row[], host: Row, run: AnnotatedRun): boolean {
