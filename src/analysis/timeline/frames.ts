@@ -141,23 +141,18 @@ export function framesWithRoom(
   return spansIn(trace, messagesOf(model), { from, to }, 1).length > 0 ? { from, to } : undefined
 }
 
-/**
- * A scenario from its first drawn line to its end, or to the frame at `time` if the user has gone on. It is undefined if its messages
- * would not have room in `width` px.
- */
+/** A scenario from its first drawn line to its end, or to the frame at `time` if the user has gone on. It is undefined for a build, and among other users. */
 export function wholeStory(
   model: LessonModel,
   { fromNs, endNs }: FigurePlan,
   time: number,
-  width: number,
 ): TimeRange | undefined {
   if (!model.overview || model.setup.otherUsers) return undefined
   const range = {
     from: fromNs,
     to: Math.max(endNs, fromNs + 1, time > endNs ? frameAt(model, time).to : 0),
   }
-  const fits = haveRoom(model, newsOf(model)(model.overview), range, width, LEAST_MESSAGE_WIDTH)
-  return fits && !hasBuild(model, range) ? range : undefined
+  return hasBuild(model, range) ? undefined : range
 }
 
 export const hasBuild = ({ sections, trace }: LessonModel, { from, to }: TimeRange): boolean =>

@@ -24,6 +24,8 @@ export interface Drawn {
   readonly isOver?: boolean
   /** The end of the longer run, with room for labels. */
   readonly end: number
+  /** The view of a long scenario stays within its axis, beyond which nothing is drawn. */
+  readonly isLong?: boolean
 }
 
 export const drawnTimeline = new WeakMap<StoreApi<Store>, Drawn>()
@@ -35,15 +37,16 @@ export function transformRange(
   shift: number,
   end: number,
   { place }: Axis = LINEAR,
+  start = 0,
 ): TimeRange {
-  const [origin, from, to] = [place(0), place(range.from), place(range.to)]
+  const [origin, from, to] = [place(start), place(range.from), place(range.to)]
   const limit = Math.max(to, place(end))
   const shortest = ((to - from) * SHORTEST) / (range.to - range.from)
   const length = Math.max(shortest, Math.min(limit - origin, (to - from) / factor))
   // The point that the gesture holds still stays where it is, even at the limit of zooming.
-  const start =
+  const moved =
     factor === 1 ? from - shift * length : from + (shift / (1 - factor)) * (to - from - length)
-  const first = Math.max(origin, Math.min(limit - length, start))
+  const first = Math.max(origin, Math.min(limit - length, moved))
   const time = (at: number): number => Math.max(0, Math.round(place.invert(at)))
   return { from: time(first), to: Math.max(time(first) + 1, time(first + length)) }
 }
@@ -61,8 +64,9 @@ function shareOf(store: StoreApi<Store>, drawn: Drawn, time: number): number {
 }
 
 function move(store: StoreApi<Store>, drawn: Drawn, factor: number, shift: number): void {
-  const { axis, fitsRun, end } = drawn
-  const range = transformRange(rangeInView(store, drawn), factor, shift, end, axis)
+  const { axis, fitsRun, isLong } = drawn
+  const [start, end] = isLong ? [axis.place.invert(0), axis.place.invert(1)] : [0, drawn.end]
+  const range = transformRange(rangeInView(store, drawn), factor, shift, end, axis, start)
   const magnification = Number((1 / (axis.place(range.to) - axis.place(range.from))).toPrecision(6))
   const isPlain = isLinear(axis) && !fitsRun
   store.setState({

@@ -18,7 +18,6 @@ import { NS_PER_MS } from '../../../base/time-units.ts'
 import { type ChosenRange, isZoomed } from '../../../sharing/links/chosen-range.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { hasMainCable } from '../../../simulation/trace/networks.ts'
-import { NONE } from '../../../simulation/trace/record.ts'
 import { forLayout, momentOf, type PictureRun } from '../../drawing/picture/moment.ts'
 import { axisOf, levelOf } from './level-view.ts'
 import { rangeOfStep } from './range.ts'
@@ -32,6 +31,8 @@ export interface Framing {
   readonly isLive?: boolean
   /** A session's commands are shown together in this width, on an elastic axis. Absent if the axis is to scale. */
   readonly sharedWidth?: number | undefined
+  /** The range is a long scenario's, and no closer than its own, so it reveals no further messages. */
+  readonly isScrolled?: boolean
 }
 
 /** A run at the end of its step or command. It is the same wherever the cursor is within that. */
@@ -56,21 +57,21 @@ export function withoutAddedMarks(run: PictureRun): PictureRun {
 }
 
 /** A Sandbox's Timeline has the session's values, and a scenario's only what its figure is of. The Wire and the levels have all. */
-export function withOwnModel(run: PictureRun, { tab, timeRange }: Framing): PictureRun {
+export function withOwnModel(run: PictureRun, { tab, timeRange, isScrolled }: Framing): PictureRun {
   const { model, step } = run
   const { hasValues, plan } = step?.show ?? {}
   if (!hasValues || tab !== 'timeline') return run
-  const reduced = plan && step?.whole?.sessionOf(model, plan, isZoomed(timeRange))
+  const reduced = plan && step?.whole?.sessionOf(model, plan, isZoomed(timeRange) && !isScrolled)
   return { ...run, model: reduced ?? valuedSession(model) }
 }
 
-/** The commands that an elastic axis of this width shows together. A saved figure grows until all have room. */
+/** The commands that an elastic axis of this width shows together. A scenario has all of its own, and grows or scrolls. */
 export function togetherIn(
   { model, cursor, step }: PictureRun,
   width: number,
 ): TimeRange | undefined {
-  const { plan, isSaved } = step?.show ?? {}
-  const whole = plan && wholeStory(model, plan, cursor.time, isSaved ? NONE : width)
+  const plan = step?.show?.plan
+  const whole = plan && wholeStory(model, plan, cursor.time)
   const range = whole ?? framesWithRoom(model, cursor.time, width)
   return range && plan
     ? { ...range, from: Math.max(range.from, Math.min(plan.fromNs, range.to - 1)) }

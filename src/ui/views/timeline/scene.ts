@@ -5,6 +5,7 @@ import { type Axis, LINEAR, rangeOn, type Scale, scaleOf } from '../../../analys
 import type { TimeRange } from '../../../analysis/timeline/track.ts'
 import { clamp, sum } from '../../../base/arithmetic.ts'
 import { isZoomed } from '../../../sharing/links/chosen-range.ts'
+import type { Trace } from '../../../simulation/trace/trace.ts'
 import { highlightLabels } from '../../drawing/picture/label-highlights.ts'
 import { keepLast } from '../../drawing/picture/last-scene.ts'
 import type { PictureRun } from '../../drawing/picture/moment.ts'
@@ -30,6 +31,7 @@ import { type FramedRun, fitted, framed, paged, withOwnModel } from './framing.t
 import type { Drawing, Now } from './layers.ts'
 import { noteLeftOut } from './left-out.ts'
 import { levelOf } from './level-view.ts'
+import { placeOfCursor, SCROLL_BAR, storyMagnification, viewFrom } from './long-story.ts'
 import {
   AXIS_HEIGHT,
   drawAxis,
@@ -50,6 +52,8 @@ const WIRE_MARGINS = 100
 /** In a chart of 1,000 px, labels of 14 px then become as large as the Diagram's, which have 20. */
 const PRESENTED_WIDTH = 700
 const LEAST_STORY_HEIGHT = 250
+/** A pan rounds its range, and so changes the magnification a little. */
+const UNNOTICED_ZOOM = 1.1
 const NO_AXES: readonly Axis[] = []
 
 export interface TimelinePanel extends Panel {
@@ -80,6 +84,8 @@ export interface TimelineScene {
   readonly isListOnRight?: boolean
   /** In a sandbox, the place of the cursor. No later instant has a place. */
   readonly playhead?: number
+  /** It is a long scenario's, whose view stays within its axis. */
+  readonly isLong?: boolean
 }
 
 function draw(run: LaidOut, { width, height }: Size, left: number): Plot {
@@ -190,11 +196,18 @@ export function presentedScales(): (
   }
 }
 
+/** How a long scenario is seen. A compared run has the place of the first, once the user has moved that. */
+interface Scrolling {
+  readonly times: number
+  readonly place?: number | undefined
+}
+
 /** Returns a function that lays out the runs again only when the step or the view changes. A zoom keeps their axes. */
 function layouts(): (
   runs: readonly PictureRun[],
   size: Size,
   settings: Settings,
+  scrolling?: Scrolling,
 ) => ReturnType<typeof layOut> {
   let axes: readonly Axis[] = []
   const unzoomed = keepLast((runs: readonly FramedRun[], size: Size, layout: Layout) =>
@@ -205,7 +218,7 @@ function layouts(): (
     layOut(arrangeAll(runs, size, layout, axes), size),
   )
   let changes = 0
-  return (runs, size, { timeRange: chosen, ...settings }) => {
+  return (runs, size, { timeRange: chosen, ...settings }, { times, place } = { times: 1 }) => {
     const frame = (layout: Layout): FramedRun[] =>
       runs.map((run) => {
         const own = framed(withOwnModel(run, layout), layout)
@@ -223,12 +236,17 @@ function layouts(): (
       isElastic,
       sharedWidth: isTogether ? size.width : undefined,
     }
-    const next = chosen?.magnification ? unzoomed(frame(own), size, own) : NO_AXES
+    const wide = { ...size, width: size.width * times }
+    const isMagnified = chosen ? !!chosen.magnification : times > 1
+    const next = isMagnified ? unzoomed(frame(own), wide, own) : NO_AXES
     changes += Number(next !== axes)
     axes = next
-    const layout = isZoomed(chosen)
-      ? { ...own, timeRange: rangeOn(axes[0] ?? LINEAR, chosen) }
-      : own
+    const [[axis = LINEAR], [run]] = [axes, runs]
+    const shown = chosen?.magnification ?? times
+    const from = times > 1 && !chosen && run ? placeOfCursor(axis, run, times) : place
+    const ofUser = isZoomed(chosen) ? rangeOn(axis, chosen) : null
+    const timeRange = from !== undefined && axis.isElastic ? viewFrom(axis, from, shown) : ofUser
+    const layout = { ...own, timeRange, isScrolled: times > 1 && shown < UNNOTICED_ZOOM * times }
     return kept(frame(layout), size, layout, changes)
   }
 }
@@ -244,20 +262,53 @@ const sizeAbove = (ending: Sketch | undefined, { width, height }: Size): Size =>
   height: Math.max(height - (ending?.height ?? 0), LEAST_STORY_HEIGHT),
 })
 
+const machineRows = (rows: readonly Row[], trace: Trace): Sketch['rows'] => [
+  ...rows.flatMap(({ type, node, y }) =>
+    node && type !== 'track' && node.host < trace.entityCount
+      ? { machine: trace.nameOf(node.host), y }
+      : [],
+  ),
+  ...rows.filter((row) => row.members).flatMap(levelsOfMembers),
+]
+
+/** The runs of a scenario have their own instants, and each is drawn as it would be alone. */
+function storyLayouts(): (
+  runs: readonly PictureRun[],
+  sizes: readonly Size[],
+  settings: Settings,
+  times: number,
+) => ReturnType<typeof layOut> {
+  const [first, second] = [layouts(), layouts()]
+  return (runs, sizes, settings, times) => {
+    let place: number | undefined
+    return runs.flatMap((run, i) => {
+      const own = (i ? second : first)([run], sizes[i] as Size, settings, { times, place })
+      if (times > 1) place = own[0]?.run.axis.place(own[0].run.range.from)
+      return own
+    })
+  }
+}
+
 /** Returns a function that draws the runs at their cursors. */
 export function timelineScenes(): (
   runs: readonly PictureRun[],
   size: Size,
   settings: Settings,
 ) => TimelineScene {
-  const [layOutAt, layOutSecond] = [layouts(), layouts()]
+  const [layOutAt, layOutEach] = [layouts(), storyLayouts()]
   return (runs, { width, height }, settings) => {
-    const size = { width, height: height / runs.length }
     const endings = runs.map((run) => (settings.hasEndings ? endingOf(run, width) : undefined))
-    // The runs of a scenario have their own instants, and each is drawn as it would be alone.
+    const times = endings[0]
+      ? Math.max(...runs.map((run) => storyMagnification(run, settings, width)))
+      : 1
+    const below = times > 1 ? SCROLL_BAR : 0
+    const size = { width, height: (height - below) / runs.length }
     const all = endings[0]
-      ? runs.flatMap((run, i) =>
-          (i ? layOutSecond : layOutAt)([run], sizeAbove(endings[i], size), settings),
+      ? layOutEach(
+          runs,
+          endings.map((ending) => sizeAbove(ending, size)),
+          settings,
+          times,
         )
       : layOutAt(withBeside(runs), size, settings).slice(0, runs.length)
     let y = 0
@@ -268,12 +319,7 @@ export function timelineScenes(): (
       const layers = plot.layers.reveal(now)
       const sketch = joined(plot, layers, now)
       layers.push(labelHighlights(sketch, runs[i] as PictureRun))
-      sketch.rows = rows.flatMap(({ type, node, y }) =>
-        node && type !== 'track' && node.host < model.trace.entityCount
-          ? { machine: model.trace.nameOf(node.host), y }
-          : [],
-      )
-      sketch.rows = [...sketch.rows, ...rows.filter((row) => row.members).flatMap(levelsOfMembers)]
+      sketch.rows = machineRows(rows, model.trace)
       const moment = { model: plot.moment.model, prefix: now.prefix }
       sketch.drawn.push({ type: 'timeline', moment, rows, whole: plot.sketch })
       for (const cause of causes) anchor(cause, sketch, plot, rows, now)
@@ -299,6 +345,18 @@ export function timelineScenes(): (
     const { range, x, left, right } = (panels[0] as { plot: Plot }).plot
     const [axis, fitsRun] = [all[0]?.run.axis ?? LINEAR, settings.timeRange?.fitsRun]
     const isListOnRight = !!axis.isElastic && !(runs[0] && chartKindOf(runs[0].model) === 'summary')
-    return { panels, range, x, axis, fitsRun, left, right, isListOnRight, height: y }
+    const isLong = times > 1 && !!axis.isElastic
+    return {
+      panels,
+      range,
+      x,
+      axis,
+      fitsRun,
+      left,
+      right,
+      isListOnRight,
+      isLong,
+      height: y + below,
+    }
   }
 }

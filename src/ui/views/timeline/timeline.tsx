@@ -22,6 +22,7 @@ import { levelOf } from './level-view.ts'
 import { Overview } from './overview.tsx'
 import { sandboxScene } from './sandbox/scene.ts'
 import { presentedScales, timelineScale, timelineScenes } from './scene.ts'
+import { ScrollBar } from './scroll-bar.tsx'
 import { TimelineSvg } from './timeline-svg.tsx'
 import { useGestures } from './use-gestures.ts'
 import { useVisibleChange } from './use-visible-change.ts'
@@ -130,6 +131,7 @@ export function Timeline({ tab, ...picture }: Props): ReactElement {
           />
         )}
       </section>
+      {scene?.isLong ? <ScrollBar scene={scene} /> : null}
       {scene && runs[0] && hasOverview ? (
         <Overview
           model={runs[0].model}

@@ -7,7 +7,10 @@ import { type RefObject, useEffect, useEffectEvent } from 'react'
 function isGesture(event: MouseEvent | TouchEvent): boolean {
   if ('touches' in event) return event.touches.length > 1
   if (event.type === 'wheel') return event.ctrlKey || event.metaKey
-  if (event.button !== 0 || (event.target as Element).closest('button, .timeline-overview'))
+  if (
+    event.button !== 0 ||
+    (event.target as Element).closest('button, .timeline-overview, .timeline-scroll-bar')
+  )
     return false
   // After a click the arrow keys must still step through the run.
   event.preventDefault()
