@@ -17,7 +17,7 @@ test('the picture follows the typing, and the text follows the pointing', async 
   await page.keyboard.type('title Twice\ndrop RE')
   await expect(page.getByRole('option').first()).toContainText('REPLY')
   await page.keyboard.press('Tab')
-  await expect(line('A add 5')).toContainText('✕ 110')
+  await expect(line('A add 5')).toContainText('✕ wrong: 110')
   await page.keyboard.type('\nA gte\n')
   await expect(line('A gte')).toContainText('✕ error')
   await expect(app.story.getByRole('button', { name: /^Line \d+: .*gte/ })).toBeVisible()

@@ -46,6 +46,8 @@ export interface Fate {
   readonly result: string
   /** What the Sandbox shows in place of a result that would be unclear by itself, such as a bare number. */
   readonly words?: string | undefined
+  /** Those words without the duration, if they have one. */
+  readonly untimedWords?: string | undefined
   /** The fate as a headline without a full stop, such as `W2 reads the old version`. It is true without a second run. */
   readonly sentence?: string | undefined
   /** It is done, but with a result that harms its user, such as a stale read. */

@@ -16,6 +16,7 @@ import {
 } from '../../../analysis/sandbox/action-results.ts'
 import { knownAt } from '../../../analysis/sandbox/operation-rows.ts'
 import { violationsIn } from '../../../analysis/sandbox/violations.ts'
+import { crossed } from '../../../analysis/wording/crossed.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { EntityType } from '../../../simulation/trace/entities.ts'
@@ -61,7 +62,9 @@ function cureOf(model: LessonModel, first: LessonModel): string {
 
 /** An operation's own sentence tells its final fate, which may lie beyond the picture. */
 function sentenceOf(model: LessonModel, result: Result, prefix: number): string {
-  const { action, operation, words } = result
+  const { action, operation } = result
+  // A figure is not to scale, and a duration beside a value would be taken for its point.
+  const words = (result.words === operation.words && operation.untimedWords) || result.words
   const { sentence, remark, end, revision } = operation
   const isFinal = !revision && (end === NONE || knownAt(operation) < prefix)
   // Of a command, the sentence says only that it succeeds.
@@ -96,7 +99,7 @@ function hostAt({ trace }: LessonModel, record: RecordIndex): EntityId {
 /** A wrong result stands where its operation ends, unless the violation is at another machine, where nothing else marks it. */
 function marksOf(model: LessonModel, harms: readonly Result[]): HarmMark[] {
   const { trace, unfolded } = model
-  const markAt = (at: RecordIndex, host: EntityId, words: string): HarmMark => {
+  const markAt = (at: RecordIndex, host: EntityId, words?: string): HarmMark => {
     const isDrawn = unfolded.all.some(
       (item) =>
         item.type !== 'message' &&
@@ -104,7 +107,7 @@ function marksOf(model: LessonModel, harms: readonly Result[]): HarmMark[] {
         item.node.host === host &&
         trace.time(item.at) === trace.time(at),
     )
-    return { at, host, label: isDrawn ? '' : `✕ ${words}` }
+    return { at, host, label: isDrawn ? '' : crossed(words ?? 'violation', words !== undefined) }
   }
   const ofResults = harms.flatMap(({ operation: { end, host }, words }) =>
     end === NONE ? [] : markAt(end, host, words),
@@ -112,7 +115,7 @@ function marksOf(model: LessonModel, harms: readonly Result[]): HarmMark[] {
   const at = firstViolation(model, trace.length)?.record ?? NONE
   const host = at === NONE ? NONE : hostAt(model, at)
   if (host === NONE || ofResults.some((each) => each.host === host)) return ofResults
-  const ofViolation = markAt(at, host, harms[0]?.words ?? 'violation')
+  const ofViolation = markAt(at, host, harms[0]?.words)
   return ofViolation.label ? [ofViolation] : [ofViolation, ...ofResults]
 }
 

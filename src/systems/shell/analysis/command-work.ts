@@ -262,7 +262,8 @@ function describeCommand(
     const { cause, restsOn } = failureOf(lesson.trace, command)
     // Other file servers may be up, although the one with the file is not.
     const told = cause === UNREACHABLE ? 'its server is silent' : cause
-    const failure = ofTransaction === 'aborted' ? 'aborted' : `fails after ${time}`
+    const verb = ofTransaction === 'aborted' ? 'aborted' : 'fails'
+    const failure = verb === 'fails' ? `fails after ${time}` : verb
     describeReads(work, restsOn)
     work.operation(begun, end, host, {
       ...names,
@@ -273,10 +274,11 @@ function describeCommand(
           : `${label} fails on ${host}: ${told}`,
       ),
       words: end.status === INTERRUPTED ? `stopped after ${time}` : `${failure}: ${told}`,
+      untimedWords: end.status === INTERRUPTED ? 'stopped' : `${verb}: ${told}`,
       restsOn,
     })
   } else {
-    const grounds = successOf(command)
+    const [grounds, output] = [successOf(command), shortOutputOf(lesson.trace, begun.command)]
     describeReads(work, grounds)
     const restsOn = [
       ...grounds,
@@ -285,7 +287,8 @@ function describeCommand(
     work.operation(begun, end, host, {
       ...names,
       ...done('succeeds', `${label} succeeds`),
-      words: resultWords(shortOutputOf(lesson.trace, begun.command), ofTransaction, ns),
+      words: resultWords(output, ofTransaction, ns),
+      untimedWords: resultWords(output, ofTransaction, 0),
       restsOn,
     })
   }

@@ -82,17 +82,24 @@ function withGroupResult(run: LessonRun, fate: Operation): Operation {
   const last = calls.at(-1)
   if (!last?.ended || fate.state === 'waiting') return fate
   const answers = answersOf(last.begun, last.ended.answers)
-  if (fate.state !== 'done') return answers === 'no reply' ? { ...fate, words: answers } : fate
+  const { untimedWords: _, ...reworded } = fate
+  if (fate.state !== 'done') return answers === 'no reply' ? { ...reworded, words: answers } : fate
   const partial = calls.find(({ missed }) => missed.length > 0)
   const restsOn = [...(fate.restsOn ?? []), (partial ?? last).ended?.index ?? NONE]
   if (!partial) {
     if (!answers) return fate
     const words = last.late.length > 0 ? `${answers} (late at ${machines(last.late)})` : answers
-    return { ...fate, result: words, words, sentence: `${fate.sentence}, with ${words}`, restsOn }
+    return {
+      ...reworded,
+      result: words,
+      words,
+      sentence: `${fate.sentence}, with ${words}`,
+      restsOn,
+    }
   }
   const harm = `${machines(partial.missed)} missed it`
   return {
-    ...fate,
+    ...reworded,
     result: `${answers || 'done'}; ${harm}`,
     words: answers || 'done',
     sentence: `${withVerb(partial.missed, 'misses', 'miss')} ${whatIsSent(run, partial)}, although the command succeeds`,

@@ -5,6 +5,7 @@ import { type ActionResult, missedActions } from '../../../analysis/sandbox/acti
 import { reasonsOf } from '../../../analysis/sandbox/deciding-reasons.ts'
 import { eventLinesOf } from '../../../analysis/sandbox/event-lines.ts'
 import { askedIn } from '../../../analysis/sandbox/operation-rows.ts'
+import { crossed } from '../../../analysis/wording/crossed.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
 import { lineResults } from '../../../many-runs/text/results/line-results.ts'
@@ -135,13 +136,12 @@ export function fatesByLine(
   return found
 }
 
-const SIGNS: Partial<Record<Outcome['state'], string>> = { failed: '✕ ', missing: '⚠\ufe0e ' }
-
 /** Only an operation can succeed, so a fault that has struck is not shown as a success. */
 function outcomeOf({ state: own, words, note, operation }: Fate): Outcome {
   const state =
     own === 'unconfirmed' && note ? 'missing' : own === 'done' && !operation ? 'plain' : own
-  return { state, words: `${SIGNS[state] ?? ''}${words}` }
+  if (state === 'failed') return { state, words: crossed(words, operation?.isWrong) }
+  return { state, words: state === 'missing' ? `⚠\ufe0e ${words}` : words }
 }
 
 /** Beside a wrong result, an operation that only fails is what the safeguard does, such as an abort. */

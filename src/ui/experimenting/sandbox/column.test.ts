@@ -83,7 +83,7 @@ async function orphanOnW3() {
 
 test('a violation that outlasts the repair keeps one line, and is named again if it recurs', async () => {
   const { text, press, fault } = await orphanOnW3()
-  expect(text(Violations)).toMatch(/^✕ 1 earlier violation\nViolated: “no process outlives/)
+  expect(text(Violations)).toMatch(/^✕ Earlier: 1 violation\nViolated: “no process outlives/)
   await press('Destroy it')
   expect(text(Violations)).toBe('')
   await press('Create the job')

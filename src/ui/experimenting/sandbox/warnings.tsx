@@ -90,7 +90,7 @@ export function Violations(): ReactElement | null {
       )}
       {earlier.length > 0 ? (
         <details>
-          <summary>✕ {count(earlier.length, 'earlier violation')}</summary>
+          <summary>✕ Earlier: {count(earlier.length, 'violation')}</summary>
           {earlier.map(({ heading, reason }) => (
             <p key={heading}>
               {heading} <Bold text={reason} />

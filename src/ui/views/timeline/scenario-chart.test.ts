@@ -8,19 +8,22 @@ import { scenarioFigure } from '../../teaching/share/figure/scenario-figure.ts'
 async function saved(text) {
   const { runs, problems } = await resolvedText(text)
   expect(problems).toEqual([])
-  const [{ run, results, ...resolved }] = runs
-  expect(resolved.lines.filter(({ missing }) => missing)).toEqual([])
+  expect(runs.flatMap(({ lines }) => lines).filter(({ missing }) => missing)).toEqual([])
   const { panels, width } = await scenarioFigure({
     document: libraryDocument('whole-system'),
     title: '',
     text,
-    runs: [{ run, resolved, cursor: { time: resolved.endNs, ordinal: -1 } }],
+    runs: runs.map(({ run, results: _, ...resolved }) => ({
+      run,
+      resolved,
+      cursor: { time: resolved.endNs, ordinal: -1 },
+    })),
     hasMachines: false,
   })
   const { sketch } = panels.find((panel) => panel.sketch.rows.length > 0)
   return {
     width,
-    results: results.map(({ words }) => words),
+    results: runs[0].results.map(({ words }) => words),
     machines: sketch.rows.map(({ machine }) => machine),
     arrows: sketch.targets.flatMap(({ path, label }) => (path ? label : [])),
     lane: (name) => sketch.targets.flatMap(({ bar, label }) => (bar?.owner === name ? label : [])),
@@ -42,6 +45,7 @@ test('the lost update is a textbook’s figure', async () => {
   expect(texts.join(' ')).toMatch(/Omitted: the setup; PREPARE, YES and COMMIT; .*acknowledgements/)
   expect(texts.join(' ')).not.toMatch(/zoom|Others|Ethernet/)
   expect(results[1]).toMatch(/^100 \([\d.]+\sms\)$/)
+  expect(texts).toContain('alice’s “cat savings”: 150.')
   expect(width).toBeLessThanOrEqual(1200)
 })
 
@@ -83,4 +87,19 @@ test('a long scenario keeps its beginning, and every label', async () => {
   expect(lane('F3').filter((label) => label !== 'in doubt')).toEqual(values.map((v) => `x = ${v}`))
   expect(texts.filter((text) => text.startsWith('WRITE'))).toEqual(values.map((v) => `WRITE ${v}`))
   expect(texts.filter((text) => text === 'YES')).toHaveLength(values.length)
+})
+
+test('compared runs each have their heading, their servers and their outcome', async () => {
+  const { texts } = await saved(
+    'system whole-system\nset fileServers=1\ncompare fileServers=3\nsetup W1 echo 9 > x\nW1 echo 90 > x\ncrash F1\nW2 cat x',
+  )
+  expect(texts.join(' | ')).toMatch(
+    /Run 1: File servers: 1.*“cat x”: fails: its server is silent.*Run 2: File servers: 3.*F3.*“cat x”: 90\./,
+  )
+  expect(texts.filter((text) => text === 'commit T1')).toHaveLength(2)
+})
+
+test('a word stands between the cross and a number', async () => {
+  const { texts } = await saved(EXAMPLES['missed-multicast'])
+  expect(texts).toContain('✕ wrong: 2 replies (P3 missed it)')
 })
