@@ -5,7 +5,7 @@
 const OPTIONS =
   `all at attempt cases challenge check count cpu-seconds curves dark derived dissector encoding excuses
   experiments explain failed fault faults file followed from goal gradescope guided hide-text host id-column json keep
-  layout link link-column manual metric most motion name-column no-build pcap plot points port present print random
+  layout link link-column machines manual metric most motion name-column no-build out pcap plot points port present print random
   record refusals results review rules runs seed seeds set shard size switch timeline trace trials type var wire
   workers write`.split(/\s+/)
 
