@@ -13,6 +13,8 @@ export const lectures = listed.map((lecture) => ({ ...lecture, related: [] }))
 export const cards = gallery
 export const glossary = async () => ({ default: terms })
 export const measured: readonly string[] = []
+export const films = {}
+export const code = {}
 export const documents = Object.fromEntries(
   all.map((document) => [document.id, async () => ({ default: document })]),
 )
