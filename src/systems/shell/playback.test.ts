@@ -146,7 +146,7 @@ test.each([
     CONFLICT,
     /COMMIT.*WRITE note.*CONFLICT → W2/,
     crash(900, 'F1'),
-    /WRITE note → F1,.*again → F1.*CONFLICT → W2/,
+    /WRITE note = two → F1,.*again → F1.*CONFLICT → W2/,
   ],
 ])(
   'each label of %s can be read, also after a crash',
