@@ -53,6 +53,10 @@ export function lossesOf(lesson: Lesson): Map<string, Stretch> {
   return losses
 }
 
+/** In this variant, the servers take a child's commit as final. */
+export const commitsAtOnce = ({ setup }: Lesson): boolean =>
+  Object.values(setup.programs ?? {}).some(({ args }) => args.childCommit === 'at-once')
+
 export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): DeclaredBar[] {
   const named = (text: string): string => replaceTransactionIds(lesson.trace, text)
   const begins = lesson.records('treeNodeBegun').filter(({ depth }) => depth > 0)
@@ -60,9 +64,7 @@ export function childBars(lesson: Lesson, tops: ReadonlyMap<string, TopLevel>): 
   const ends = new Map(lesson.records('clientEnded').map((end) => [end.transaction, end]))
   const crashes = groupBy(lesson.records('crash'), ({ host }) => host)
   const losses = begins.length > 0 ? lossesOf(lesson) : undefined
-  const isFinal = Object.values(lesson.setup.programs ?? {}).some(
-    ({ args }) => args.childCommit === 'at-once',
-  )
+  const isFinal = commitsAtOnce(lesson)
   const endOf = (path: string, outcome: string): RecordIndex => {
     const end = ends.get(path)
     return end?.outcome === outcome ? end.index : NONE

@@ -9,7 +9,7 @@ import {
   pushTo,
   userNames,
 } from '../../../analysis/api.ts'
-import { lossesOf } from './child-bars.ts'
+import { commitsAtOnce, lossesOf } from './child-bars.ts'
 import { type CommitEvent, fateOf, transactionsOf } from './commit-work.ts'
 
 interface Trip {
@@ -146,6 +146,18 @@ function reviseChildren(
   })
 }
 
+/** The client cannot know that its servers take a child's commit as final, so its words must not call that provisional. */
+function callChildrenCommitted(work: WorkDraft): void {
+  const plain = (text: string): string =>
+    text.replace(' provisionally', '').replace('provisional', 'committed')
+  work.rewordOperations((each) => ({
+    ...each,
+    result: plain(each.result),
+    words: each.words && plain(each.words),
+    sentence: each.sentence && plain(each.sentence),
+  }))
+}
+
 /** The client states the fates of a user's calls, except the end of a top level, which may outlast it. */
 function describeUserTrees(
   lesson: Lesson,
@@ -228,6 +240,7 @@ export function describeTripWork(lesson: Lesson, work: WorkDraft): void {
   const trips = tripsOf(lesson)
   reviseChildren(lesson, work, transactions)
   describeUserTrees(lesson, work, transactions)
+  if (commitsAtOnce(lesson)) callChildrenCommitted(work)
   for (const [i, { start, attempts, end }] of trips.entries()) {
     const events = transactions.get(attempts.at(-1) ?? '') ?? []
     const fate = tripFate(events, trips.length > 1 ? `Trip ${i + 1}` : 'The trip', attempts.length)
