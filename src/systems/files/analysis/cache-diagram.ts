@@ -1,6 +1,7 @@
 /** Client caches in the Lesson view. The cards follow file 0, the shared file. */
 
 import type { ByCode, EntityId, Lesson, MessageFields, Packet } from '../../../analysis/api.ts'
+import { servesCalls } from '../../../analysis/api.ts'
 import { describeCacheStage } from './cache-stage.ts'
 import { argsOf, versionNamer } from './cache-users.ts'
 import { describeWork } from './cache-work.ts'
@@ -89,7 +90,11 @@ function describeCopies(lesson: Lesson): void {
       lesson.row(record, host, 'Cache', [
         isStale ? { text: `v${version} stale`, tone: 'loss' } : versionName(record),
       ])
-      if (isStale) lesson.mark(record, host, `stale read v${version}`, 'loss')
+      const staleRead = `stale read v${version}`
+      // A user's read is a later call. Stored steps know the mark by its other name.
+      if (isStale && servesCalls(lesson.trace.nameOf(entity)))
+        lesson.mark(record, host, `stale copy v${version}`, 'loss', undefined, staleRead)
+      else if (isStale) lesson.mark(record, host, staleRead, 'loss')
       else if (open?.isLocal) lesson.mark(record, host, `cache hit v${version}`)
     }
   }

@@ -74,12 +74,14 @@ function judgeOfOpens(
       last(revocations),
     ]
     const name = `${versionName(end)}${ofFile(file)}`
+    const isAsked = servesCalls(lesson.trace.nameOf(end.entity))
+    const verb = isAsked ? 'opens' : 'reads'
     if (!newest || version >= newest.version) {
       const crash = last(crashes, host)
       const isErased = crash && crash.index > (last(uses)?.index ?? NONE)
       const grounds = [newest, !belief?.hasCallback && belief, isErased && crash]
       return {
-        ...done(`reads v${version}`, `${host} reads ${name}`),
+        ...done(`reads v${version}`, `${host} ${verb} ${name}`),
         restsOn: grounds.flatMap((each) => (each ? each.index : [])),
       }
     }
@@ -106,9 +108,9 @@ function judgeOfOpens(
       )
     unwarned.add(warning)
     return {
-      ...wrong(`reads stale v${version}`, `${host} reads the stale ${name}`),
+      ...wrong(`reads stale v${version}`, `${host} ${verb} the stale ${name}`),
       // The result of a user's call is only the text.
-      harm: servesCalls(lesson.trace.nameOf(end.entity)) ? 'stale' : undefined,
+      harm: isAsked ? 'stale' : undefined,
       restsOn: [neglect, store].flatMap((each) => each?.index ?? []),
     }
   }

@@ -46,7 +46,7 @@ test('without a spare copy, the stage shows the damaged file and the discarded c
 test('a restart cures a workstation that has missed an invalidation', async () => {
   const { steps } = staleCache.byHand.questions[1]
   const column = await columnAfter(staleCache, [...steps, 'reboot:W2', 'W2:open'])
-  expect(column).toContain('W2 reads v1 “x1”.')
+  expect(column).toContain('W2 opens v1 “x1”.')
   expect(column).not.toContain('[Restart W2]')
 })
 

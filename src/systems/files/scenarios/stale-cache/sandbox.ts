@@ -45,7 +45,7 @@ export const byHand: ByHand = {
       says: 'F could not supply the file. Without a good spare copy, it cannot repair a damaged block by itself.',
     },
     {
-      when: 'reads the stale',
+      when: 'the stale v',
       until: '{machine} sends',
       afterRepair: true,
       says: 'F will not tell {machine} that its copy is old. A restart empties its cache.',
