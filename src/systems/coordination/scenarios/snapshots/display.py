@@ -233,7 +233,7 @@ def progress():
     """Transfers, and markers at B1 (not to scale)"""
     log = recent(traffic(messages(last=WINDOW))) if NUMBERED else messages()
     drawn = diagram([m for m in log if makes_cut(m) or B1 in (m["sender"], m["receiver"])])
-    title = "Recent transfers, and markers to and from B1"
+    title = "Recent transfers, and selected markers"
     return {**drawn, "title": title} if NUMBERED else drawn
 
 
