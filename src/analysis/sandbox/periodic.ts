@@ -12,8 +12,11 @@ export const periodicOf = cached((model: LessonModel): ReadonlySet<RecordIndex> 
     [...routineOf(model)].flatMap(([item, kind]) => (kind === 'background' ? nameOf(item) : [])),
   )
   if (names.size === 0) return new Set()
-  const marks = unfolded.all.flatMap(({ type, node, at }) =>
-    type === 'message' ? [] : { host: node.host, at },
+  // The end of a bar is a change too, such as that a server is no longer the primary.
+  const marks = unfolded.all.flatMap(({ type, node: { host }, at, end }) =>
+    type === 'message'
+      ? []
+      : [at, end].flatMap((each) => (each === NONE ? [] : { host, at: each })),
   )
   const eventful = new Set(
     [...work().decisions, ...marks].map(({ host, at }) => `${host} ${trace.time(at)}`),

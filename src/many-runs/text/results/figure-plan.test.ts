@@ -22,7 +22,8 @@ async function planned(text) {
   const { runs, problems } = await resolvedText(text)
   expect(problems).toEqual([])
   return runs.map(({ run, ...resolved }, i) => {
-    const first = i > 0 ? runs[0].run.model : undefined
+    const first =
+      i > 0 ? { model: runs[0].run.model, cursor: { time: runs[0].endNs, ordinal: -1 } } : undefined
     const plan = figurePlan(document, text, resolved, run, { isSaved: true, first })
     const cursor = { time: resolved.endNs, ordinal: -1 }
     const isInView = (at) =>
@@ -91,6 +92,68 @@ test('a cure names the invariant that only the first run violates', async () => 
   expect(same.outcome.text).toMatch(/This violates “total order”\.$/)
 })
 
+test('a cure names no violation that comes after the first picture', async () => {
+  const [harm, cure] = await planned(`system nested-transactions
+set childCommit=at-once
+compare childCommit=with-top
+W write T1 A
+W commit T1`)
+  expect(harm.outcome).toEqual({ text: 'T1 commits.', isHarm: false })
+  expect(cure.outcome.text).not.toContain('violate')
+})
+
+test.each([
+  ['at-once', ['committed', 'T2 committed']],
+  ['with-top', ['provisional', 'T2 committed provisionally']],
+])('with childCommit=%s, the results of children are %j', async (value, expected) => {
+  const lines = 'W write T1 A\nW commit T1\nW book B'
+  const [{ run }] = await planned(`system nested-transactions\nset childCommit=${value}\n${lines}`)
+  const { operations } = run.model.work()
+  expect(operations.slice(1, 3).map(({ words }) => words)).toEqual(expected)
+})
+
+test('a cure that violates something else says both', async () => {
+  const [, { outcome }] = await planned(textOf('split-brain'))
+  expect(outcome.text).toMatch(/, but not “The clients' history is linearizable”\.$/)
+})
+
+test('a stale open is no read, and the footnote admits that its copy is drawn', async () => {
+  const [stale, fresh] = await planned(`system stale-cache
+set policy=time-out
+compare policy=callback
+setup W1 open
+setup W1 close
+W2 write b
+W2 close
+W1 open`)
+  expect(stale.outcome.text).toMatch(/^W1 opens the stale v0\./)
+  expect(stale.run.model.unfolded.all.filter(({ tone }) => tone === 'loss')).toMatchObject([
+    { label: 'stale copy v0', alias: 'stale read v0' },
+  ])
+  expect(stale.plan.note).toMatch(/^Omitted: the start of the setup;/)
+  expect(fresh.plan.note).toMatch(/^Omitted: the setup;/)
+})
+
+test('a periodic message is drawn if it ends a bar', async () => {
+  const [{ run, plan, messages }] = await planned(textOf('fencing2'))
+  const { trace, unfolded } = run.model
+  const { end } = unfolded.all.find(({ label }) => label === 'primary of view 1')
+  const arriving = messages.filter(({ arrivals }) =>
+    arrivals.some(({ to, at }) => to.name === 'S1' && trace.time(at) === trace.time(end)),
+  )
+  expect(arriving.filter(plan.draws).map(({ label }) => label)).toEqual(['VIEW 2'])
+})
+
+test.each([
+  ['leader-election', 'processes=3'],
+  ['leader-election', 'processes=3 algorithm=ring'],
+  ['mutual-exclusion', 'n=4'],
+  ['lamport-clocks', 'processes=4'],
+])('the heading of %s with %s has no number of machines', async (system, values) => {
+  const [{ plan }] = await planned(`system ${system}\nset ${values}\ncrash P1`)
+  expect(plan.heading).not.toContain('Processes')
+})
+
 test('a violation of liveness stands under the final picture, and no earlier', async () => {
   const [, { outcome, plan }] = await planned(textOf('split-brain'))
   expect(outcome.text).toMatch(/^C1 still waits for a reply\. This violates “Every call returns/)
@@ -102,6 +165,12 @@ test('a skewed clock makes only a timestamp later, and idle gossip is not drawn'
   expect(messages.filter(plan.draws)).toHaveLength(2)
   expect(plan.note).toBe('Omitted: other periodic CART.')
   expect(await savedWords(textOf('lww-skew'))).toMatch(/keeps milk \(later timestamp: 561\sms\)/)
+})
+
+test('a timeout that a line forces is drawn, beside the call of the same instant', async () => {
+  const words = await savedWords(textOf('paused-primary'))
+  expect(words.match(/forced\stimeout/g)).toHaveLength(2)
+  expect(words).toMatch(/write\s2/)
 })
 
 test('a saved figure has no hint', async () => {

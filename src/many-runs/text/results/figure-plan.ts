@@ -20,7 +20,7 @@ import { isCall } from '../../../simulation/trace/calls.ts'
 import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { targetOf } from './instants.ts'
-import { endingOf, type PlannedRun } from './outcome.ts'
+import { endingOf, type FirstPicture, type PlannedRun } from './outcome.ts'
 import { describeValues } from './parameter-values.ts'
 import { wordsOf } from './phrase-words.ts'
 import { earliestNs, setupEndNs } from './setup-end.ts'
@@ -29,14 +29,21 @@ import { undrawnKinds } from './undrawn.ts'
 export interface PlanOptions {
   /** A saved figure omits the idle machines, on which nobody can click there. */
   readonly isSaved?: boolean | undefined
-  /** For a compared run, the model of the first run. */
-  readonly first?: LessonModel | undefined
+  /** It is given for a compared run. */
+  readonly first?: FirstPicture | undefined
 }
 
 /** An author who begins with a wait wants to show what the machines do by themselves. */
 function firstDrawnNs(parsed: ParsedText, resolved: ResolvedRun): number {
   const waits = ['wait', 'until', undefined].includes(parsed.steps[0]?.act.kind)
   return setupEndNs(parsed, resolved) || (waits ? 0 : earliestNs(resolved, 0))
+}
+
+/** A figure begins within the setup if a fault, a violation or its cause lies there. */
+function omittedSetup(parsed: ParsedText, resolved: ResolvedRun, fromNs: number): string[] {
+  if (!parsed.steps.some(({ isSetup }) => isSetup)) return []
+  if (fromNs >= setupEndNs(parsed, resolved)) return ['the setup']
+  return fromNs > earliestNs(resolved, 0) ? ['the start of the setup'] : []
 }
 
 /** The lanes show how many machines there are, and a value without an effect would mislead. */
@@ -46,13 +53,18 @@ function headingOf(document: ScenarioDocument, parsed: ParsedText, run: PlannedR
   )
   const counts = JSON.stringify(document.hosts.map(({ count }) => count))
   const roles = run.model.cards.flatMap((card) => card.roles.map(({ text }) => `${text}s`))
-  const isCount = (key: string): boolean => counts.includes(`"${key}"`) || roles.includes(key)
+  // Each process of a protocol is a machine, whatever its role.
+  const plurals = document.protocol === undefined ? roles : [...roles, 'processes']
+  const isCount = (key: string, label: string): boolean =>
+    counts.includes(`"${key}"`) ||
+    [key, label.replace(/,.*/, '').toLowerCase()].some((each) => plurals.includes(each))
   const all = valuesOf(document, run.inputs.parameters)
   const used = document.switches.filter(({ usedWhen = [] }) =>
     usedWhen.every((condition) => holds(condition, all)),
   )
-  const values = used.flatMap(({ key, default: usual }) =>
-    compared.includes(key.toLowerCase()) || (set.includes(key.toLowerCase()) && !isCount(key))
+  const values = used.flatMap(({ key, label, default: usual }) =>
+    compared.includes(key.toLowerCase()) ||
+    (set.includes(key.toLowerCase()) && !isCount(key, label))
       ? describeValues(document, { [key]: run.inputs.parameters[key] ?? usual })
       : [],
   )
@@ -193,7 +205,7 @@ export function figurePlan(
   const drawn = new Set(inView.filter(draws).map(nameOf))
   const periodic = inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)
   const omissions = noteOf([
-    ['', hasSetup ? ['the setup'] : []],
+    ['', omittedSetup(parsed, resolved, fromNs)],
     ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
     ['', inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])],
     ['', inView.some((each) => isInBuild(model, each)) ? ['most messages of the build'] : []],

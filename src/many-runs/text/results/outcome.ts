@@ -28,6 +28,12 @@ export interface PlannedRun extends ActedRun {
   readonly model: LessonModel
 }
 
+/** The first run of a comparison, and where its picture ends. */
+export interface FirstPicture {
+  readonly model: LessonModel
+  readonly cursor: Cursor
+}
+
 interface Result extends ActionResult {
   readonly action: Intervention
   readonly operation: Operation
@@ -53,11 +59,11 @@ const unmetAim = (model: LessonModel): InvariantStatus | undefined =>
     ({ kind, state }) => kind === 'liveness' && state === 'violated',
   )
 
-/** A cure's own result may be equally true of the harm, so it names the invariant that only the first run violates. */
-function cureOf(model: LessonModel, first: LessonModel): string {
-  const { id } = firstViolation(first, first.trace.length) ?? {}
+/** A cure's own result may be equally true of the harm, so it names the invariant that only the first picture violates. */
+function curedIn(model: LessonModel, first: FirstPicture): string | undefined {
+  const { id } = firstViolation(first.model, first.model.trace.prefix(first.cursor)) ?? {}
   const own = invariantsAt(model, model.trace.length).find((each) => each.id === id)
-  return own && !hasFailed(own) && !isNotJudged(own) ? `This does not violate “${own.label}”.` : ''
+  return own && !hasFailed(own) && !isNotJudged(own) ? own.label : undefined
 }
 
 /** An operation's own sentence tells its final fate, which may lie beyond the picture. */
@@ -124,10 +130,10 @@ export interface Ending {
   outcomeAt(cursor: Cursor): Outcome | undefined
 }
 
-export function endingOf(run: PlannedRun, endNs: number, first?: LessonModel): Ending {
+export function endingOf(run: PlannedRun, endNs: number, first?: FirstPicture): Ending {
   const { model } = run
   const { trace } = model
-  const cure = first ? cureOf(model, first) : ''
+  const cured = first && curedIn(model, first)
   const all = [...actionResults(run, model)]
   const resultsAt = (prefix: number, isSettled: boolean): Result[] =>
     all.flatMap(([action, resultAt]) => {
@@ -145,12 +151,14 @@ export function endingOf(run: PlannedRun, endNs: number, first?: LessonModel): E
       const what = harmful
         ? sentenceOf(model, harmful, prefix)
         : byMachines(model, violation?.sentence ?? '')
-      const broken = violation && `This violates “${violation.label}”.`
+      const spared = isOver && cured ? `, but not “${cured}”` : ''
+      const broken = violation && `This violates “${violation.label}”${spared}.`
       return { text: [what, broken].filter(Boolean).join(' '), isHarm: true }
     }
     const told = results.filter((each) => each.state !== 'done' || each === results.at(-1))
     const sentences = new Set(told.map((each) => sentenceOf(model, each, prefix)))
     const text = [...sentences].slice(-MOST_SENTENCES).join(' ')
+    const cure = cured ? `This does not violate “${cured}”.` : ''
     return isOver && text ? { text: `${text} ${cure}`.trim(), isHarm: false } : undefined
   }
 

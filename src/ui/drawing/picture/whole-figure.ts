@@ -54,7 +54,7 @@ const WHOLE_FIGURE: WholeFigure = {
   sessionOf: scenarioSession,
   ending({ show: { plan }, time, figures }, width, isDiagram) {
     if (!plan) return undefined
-    // A system's own figure, such as a ring, omits nothing.
+    // A system's own figure, such as a ring, chooses what it draws, so the plan's omissions are not its own.
     const note = figures?.includes('sequence') === false ? '' : plan.note
     const scale = isDiagram ? 'Not to scale.' : ''
     return drawEnding(width, { ...plan, note }, { time, ordinal: -1 }, scale)

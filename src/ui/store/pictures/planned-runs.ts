@@ -32,7 +32,7 @@ function planOf(state: AppState, model: LessonModel, first?: LessonModel): Figur
       scenario.text,
       { ...resolved, endNs: endNs() },
       { ...run, model },
-      { first },
+      { first: first && { model: first, cursor: { time: replayEndNs(state), ordinal: -1 } } },
     )
   plansOf(scenario).set(model, plan)
   return plan

@@ -1,6 +1,7 @@
 /** Draws a scenario's Diagram as its plan says: the lanes and messages that it keeps, in as many rows as they need. */
 import { withDiscards } from '../../../../analysis/lesson/discards.ts'
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
+import { forcedTimeouts } from '../../../../analysis/lesson/forced-timeouts.ts'
 import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
 import { byRecord, Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { among } from '../../../../analysis/lesson/subject.ts'
@@ -57,6 +58,7 @@ const drawnModel = cached((plan: FigurePlan) =>
     })
     const all = [
       ...itemsInView(model, plan).map((item) => withDiscards(model.trace, item)),
+      ...forcedTimeouts(model).filter(({ at }) => model.trace.time(at) >= plan.fromNs),
       ...marks,
     ].sort(byRecord)
     const unfolded = new Intervals(among(all, ({ host }) => !plan.omittedHosts.includes(host)))

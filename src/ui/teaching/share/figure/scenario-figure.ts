@@ -49,8 +49,9 @@ function pictureOf(
     title,
     step: { ...step, figures, show, place: 'below' },
   }
-  const options = { isSaved: true, first: i > 0 ? other?.model : undefined }
-  const plan = text && resolved && figurePlan(document, text, resolved, run, options)
+  const first = i > 0 && runs[0] ? { model: runs[0].run.model, cursor: runs[0].cursor } : undefined
+  const plan =
+    text && resolved && figurePlan(document, text, resolved, run, { isSaved: true, first })
   const picture = plan ? withPlan(plain, plan, other && i + 1) : plain
   return runsShell(document) ? withChart(picture, 'timeline', { isLive: true }) : picture
 }
