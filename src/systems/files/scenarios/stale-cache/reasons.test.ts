@@ -114,7 +114,7 @@ test('an open by hand uses the cache that the workload has filled', async () => 
   const { title, causes } = await readExperiment(staleCache, ['2.5s:call:W2:open'], {
     parameters: { opens: 0, policy: 'none' },
   })
-  expect(title).toBe('W2 reads the stale v0')
+  expect(title).toBe('W2 opens the stale v0')
   expect(causes).toContain('W2 uses its cached v0')
 })
 
