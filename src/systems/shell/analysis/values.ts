@@ -85,7 +85,7 @@ function resultOf(lesson: Lesson, ended: LessonRecord<'commandEnded'>): HeldValu
     : []
 }
 
-/** A search that any machine answers has done its job, whoever has missed it. */
+/** A search has done its job if any machine answers, even if others have missed it. */
 const isSmooth = (exchange: readonly Named[]): boolean =>
   (!!exchange[0]?.isMulticast && exchange.some(({ isReply }) => isReply)) ||
   exchange.every(
