@@ -11,9 +11,15 @@ import { bundle, forNode, rawImports, root } from './project.mjs'
 const FOLDERS = { programs: 'model', checkers: 'checks', metrics: 'metrics' }
 /** The registry finds an item by these fields, and so reads them from every system. */
 const NAMING = ['name', 'id', 'programs']
-/** Every run needs these modules. In one file they load sooner than in the many that the systems would divide them into. */
-const KERNEL =
-  /src\/(base|simulation\/(trace|engine|hardware|kernel|checks|metrics))\/|generated\/(protocol|extension)\.ts$/
+/**
+ * Every run needs the first group of modules, and every text the second. Each group, with all that it imports, loads sooner
+ * as one file than as the many that the commands and the systems would divide it into.
+ */
+const GROUPS = {
+  kernel:
+    /src\/(base|simulation\/(trace|engine|hardware|kernel|checks|metrics))\/|(generated\/(protocol|extension)|cli\/(arguments|selection|text-file)|runner\/run)\.ts$/,
+  text: /many-runs\/(text\/(resolve|memory)|what-if\/recorded-run)\.ts$/,
+}
 /** The functions through which all other code reaches Python, by their modules. */
 const PYTHON = {
   'src/scenario/runner/protocol-run.ts': ['protocolSystem', 'protocolOf'],
@@ -43,7 +49,10 @@ export async function buildCommand(file) {
       format: 'esm',
       minify: true,
       codeSplitting: {
-        groups: [{ name: 'kernel', test: (id) => KERNEL.test(id.replaceAll('\\', '/')) }],
+        groups: Object.entries(GROUPS).map(([name, modules]) => ({
+          name,
+          test: (id) => modules.test(id.replaceAll('\\', '/')),
+        })),
       },
       postBanner: ({ fileName }) => (fileName === basename(file) ? '#!/usr/bin/env node' : ''),
     },
