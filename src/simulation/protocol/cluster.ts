@@ -374,7 +374,9 @@ export class Cluster {
     const found: Delivery[] = []
     for (let i = this.log.length - 1, left = last; i >= 0 && left > 0; i--) {
       const { name, deliveries } = this.log[i] as Message
-      if (!without.includes(name)) found.push(...deliveries.slice(-left).reverse())
+      const first = without.includes(name) ? deliveries.length : deliveries.length - left
+      for (let j = deliveries.length - 1; j >= 0 && j >= first; j--)
+        found.push(deliveries[j] as Delivery)
       left -= deliveries.length
     }
     return found.reverse()

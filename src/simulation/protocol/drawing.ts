@@ -3,6 +3,7 @@
  * the run's fingerprint, and an error in one of these functions is drawn in its place.
  */
 import * as v from 'valibot'
+import { LruCache } from '../../base/lru-cache.ts'
 import { PythonError } from '../python/errors.ts'
 import { iterate, repr, str, toPlain } from '../python/operations.ts'
 import { Dict, List, PySet, Tuple, type Value } from '../python/values.ts'
@@ -24,6 +25,7 @@ const LABEL_MAX = 48
 const FIGURE_CHARACTERS_MAX = 16_000_000
 const FIGURE_STEPS_PER_OPERATION = 500_000
 const SAMPLES_MAX = 2000
+const VALIDATED_MAX = 32
 
 type Chip = string | { readonly text: string; readonly tone: string }
 
@@ -80,7 +82,7 @@ export class Drawing {
   /** What was last reported, by host or by figure. */
   private readonly last = new Map<EntityId | string, string>()
   private readonly styles = new Map<string, ArrowStyle>()
-  private readonly validated = new Map<string, { source: string; text: string }>()
+  private readonly validated = new LruCache<string, { title: string; text: string }>(VALIDATED_MAX)
   private readonly figures: readonly WatchedFigure[]
   private readonly everyNs: number
   private nextSampleNs: number
@@ -214,8 +216,7 @@ export class Drawing {
         title: `${title}: error`,
         lines: problem.match(/.{1,44}(\s|$)|\S+/g),
       })
-    const evaluate = (): string =>
-      this.textOf(name, withMessages(toPlain(call([])), this.styles), title)
+    const evaluate = (): string => this.textOf(withMessages(toPlain(call([])), this.styles), title)
     const text = isTooLarge
       ? failure('The figures of this run are too large. Draw less, or shorten the run.')
       : this.attempt(() => reads.during(evaluate), failure)
@@ -223,13 +224,12 @@ export class Drawing {
     if (this.report(name, Kind.figureDrawn, this.run, text, name)) this.characters += text.length
   }
 
-  /** Most events leave a figure as it was, and validating it costs more than comparing it. */
-  private textOf(name: string, value: unknown, title: string): string {
+  /** Most events leave a figure as it was, or as at the last heartbeat, and validating it costs more than comparing it. */
+  private textOf(value: unknown, title: string): string {
     const source = JSON.stringify(value)
-    const known = this.validated.get(name)
-    if (known?.source === source) return known.text
-    const text = figureText(value, title)
-    this.validated.set(name, { source, text })
+    const known = this.validated.get(source)
+    const text = known?.title === title ? known.text : figureText(value, title)
+    this.validated.set(source, { title, text })
     return text
   }
 

@@ -35,15 +35,19 @@ const FAULTS = [
   '74ms:reboot:P1',
 ]
 
-/** Each version of a figure that shows this expression, with the number of its record. */
-function versionsOf(expression: string) {
-  const protocolDisplay = `@figure\ndef shown():\n    return {"type": "grid", "columns": 1, "cells": [str(${expression})]}`
+function runWith(protocolDisplay: string) {
   const { document } = loadDocument(
     { protocol: PROTOCOL, protocolDisplay },
     { hosts: HOST_LIMITS.file },
     knownNames(),
   )
-  const { trace } = trial(document, { interventions: FAULTS.map(parseFault) })
+  return trial(document, { interventions: FAULTS.map(parseFault) })
+}
+
+/** Each version of a figure that shows this expression, with the number of its record. */
+function versionsOf(expression: string) {
+  const protocolDisplay = `@figure\ndef shown():\n    return {"type": "grid", "columns": 1, "cells": [str(${expression})]}`
+  const { trace } = runWith(protocolDisplay)
   return Array.from({ length: trace.length }, (_, i) => trace.read(i)).flatMap((record, i) =>
     record.type === 'figureDrawn' ? `${i} ${record.data}` : [],
   )
@@ -85,4 +89,30 @@ test('the heartbeats of Raft’s election evaluate only the figure of its timers
     (figure) => contexts.filter((each) => each === figure).length,
   )
   expect(counts.filter((count) => count > handlers.length / 2)).toHaveLength(1)
+})
+
+/** Each version of a card's row with this expression. A ping changes nothing, so its observer must see no change. */
+function cardsOf(expression: string) {
+  const protocolDisplay = `show(Peer, shown=lambda p: str(${expression}))
+@observer(Peer, "on_ping")
+def seen(p, event):
+    p.because("hears a ping", str((event.before.ticks, event.before.log) == (p.ticks, p.log)))`
+  const { trace } = runWith(protocolDisplay)
+  const seen = trace.notes?.work?.decisions.filter(({ act }) => act === 'hears a ping')
+  expect(new Set(seen?.map(({ reason }) => reason))).toEqual(new Set(['True']))
+  return Array.from({ length: trace.length }, (_, i) => trace.read(i)).flatMap((record, i) =>
+    record.type === 'cardDrawn' ? `${i} ${record.rows}` : [],
+  )
+}
+
+test.each([
+  'p.log',
+  'hasattr(p, "informed")',
+  'p.time_left("tick")',
+  '[each.ticks for each in states(Peer)]',
+  'history("sevens")',
+])('a card of %s has the records that drawing it after every handler gives', (expression) => {
+  const versions = cardsOf(expression)
+  expect(versions.length).toBeGreaterThan(3)
+  expect(versions).toEqual(cardsOf(`(true_time(), ${expression})[1]`))
 })

@@ -34,14 +34,22 @@ function entries(needed: v.ObjectEntries, optional: v.ObjectEntries = {}): v.Obj
 const dict = (needed: v.ObjectEntries, optional?: v.ObjectEntries): v.GenericSchema =>
   v.strictObject(entries(needed, optional))
 
-const chip = v.union([
+const tonedChip = v.pipe(
+  v.strictTuple([text, tone]),
+  v.transform(([label, its]) => ({ text: label, tone: its })),
+)
+const anyChip = v.union([
   text,
-  v.pipe(
-    v.strictTuple([text, tone]),
-    v.transform(([label, its]) => ({ text: label, tone: its })),
-  ),
+  tonedChip,
   dict({ text }, { tone, id: text, note: text, dashed: flag }),
 ])
+const isToned = (input: unknown): boolean =>
+  Array.isArray(input) &&
+  input.length === 2 &&
+  typeof input[0] === 'string' &&
+  TONES.includes(input[1])
+/** A union words an issue for each option that fails, which would take most of a figure's time. */
+const chip = v.lazy((input) => (isToned(input) ? tonedChip : anyChip))
 const marker = dict({ at: number, label: text }, { tone })
 const markers = list(marker)
 const axis = dict({ label: text }, { min: number, max: number, markers })
@@ -175,9 +183,12 @@ const FIGURES: Readonly<Record<string, readonly [v.ObjectEntries, v.ObjectEntrie
   message: [{ fields: list(envelope(3)) }, { stacked: flag }],
 }
 
-export const figureSchema = v.variant(
-  'type',
-  Object.entries(FIGURES).map(([type, [needed, optional]]) =>
+const BY_TYPE = new Map(
+  Object.entries(FIGURES).map(([type, [needed, optional]]) => [
+    type,
     v.strictObject({ ...entries(needed, { ...optional, title: text }), type: v.literal(type) }),
-  ),
+  ]),
 )
+const anyFigure = v.variant('type', [...BY_TYPE.values()])
+
+export const figureSchema = v.lazy((input) => BY_TYPE.get(Object(input).type) ?? anyFigure)

@@ -20,6 +20,7 @@ import { erasedBy } from './erased.ts'
 import type { Timer } from './machine.ts'
 import type { Display, NodeId, RemarkName } from './model.ts'
 import type { Delivery, Isolation, Message } from './network.ts'
+import { eventWords, fieldsOf, textOf } from './record-texts.ts'
 import { Remarks } from './remarks.ts'
 
 /** The timers of one node that the page can offer. */
@@ -27,6 +28,12 @@ const PENDING_MAX = 64
 const VALUE_MAX = 400
 /** For the table of variables and the console, which are no part of the fingerprint. */
 const SHOWN_MAX = 2000
+
+/** A node's rows on the stage, and the steps that they and its card have taken. */
+interface Shown {
+  readonly rows: string | undefined
+  readonly steps: number
+}
 
 export interface RecordedHost {
   readonly entity: EntityId
@@ -37,35 +44,14 @@ export interface RecordedHost {
   readonly values: Map<string, string>
   /** The same after its first boot. */
   initial?: ReadonlyMap<string, string>
+  /** Null if its texts or its card have read more than its variables, such as the time. */
+  shown: Shown | null
   readonly pending: Map<Timer, TimerSpan>
   incarnation: number
   /** Its last crash or reboot. */
   power: RecordIndex
   /** The last loss of a message from it or to it. */
   loss: RecordIndex
-}
-
-const textOf = (value: Value): string => (typeof value === 'string' ? value : safeRepr(value))
-
-const fieldsOf = ({ fields }: Message): string =>
-  (fields?.names ?? [])
-    .map((name, i) => `${name}=${safeRepr(fields?.values[i] ?? null)}`)
-    .join(', ')
-
-function eventWords(
-  { name }: NodeId,
-  handler: string,
-  delivery: Delivery | null,
-  { messages }: Display,
-): string {
-  const message = delivery?.message
-  if (message) {
-    // A display may draw the message under another name.
-    const what = messages.get(message.name)?.label ? 'a message' : message.name.toUpperCase()
-    return `${name} receives ${what} from ${message.sender.name}`
-  }
-  if (handler === 'start') return `${name} starts`
-  return `the “${handler.replace(/^on_/, '').replaceAll('_', ' ')}” timer of ${name} fires`
 }
 
 export class Recorder implements Listener {
@@ -104,6 +90,7 @@ export class Recorder implements Listener {
         interface: sim.entity(EntityType.interface, entity, 'interface'),
         variables: new Map(),
         values: new Map(),
+        shown: null,
         pending: new Map(),
         incarnation: 0,
         power: NONE,
@@ -198,27 +185,61 @@ export class Recorder implements Listener {
     const host = this.hostOf(machine.id)
     const last = this.sim.records
     const changes = new Map<string, RecordIndex>()
+    const hasChanged = this.isBooting || machine.watchers.hasChanged
+    // Most handlers, such as a heartbeat's, leave the variables as they were.
+    const { rows } =
+      host.shown && !hasChanged ? this.showAgain(host, host.shown) : this.show(machine, changes)
+    this.noteTimers(machine)
+    if (rows) this.stageStates.push({ at: this.handler, machine: machine.id.name, rows })
+    if (this.isBooting) this.drawing?.drawFigures()
+    else this.drawing?.drawFiguresAfterHandler(machine)
+    this.tracker?.end(changes, last)
+    this.remarks?.handlerEnds(hasChanged)
+  }
+
+  /** Records a node's variables and its card. `changes` gets the record of each variable that looks different. */
+  private show(machine: Machine, changes: Map<string, RecordIndex>): Shown {
+    const { cluster, drawing } = this
+    const { display } = cluster.protocol
+    const { steps } = display
+    const host = this.hostOf(machine.id)
+    cluster.read = 0
     for (const [name, text] of this.reportHandler(machine)) {
       const change = this.assign(host, name, shortenText(text, VALUE_MAX))
       if (change !== NONE) changes.set(name, change)
     }
-    this.noteTimers(machine)
-    const rows = this.sim.work && this.drawing?.stageRowsOf(machine)
-    if (rows) this.stageStates.push({ at: this.handler, machine: machine.id.name, rows })
     host.initial ??= new Map(host.values)
-    this.drawing?.drawCard(machine, host.entity)
-    if (this.isBooting) this.drawing?.drawFigures()
-    else this.drawing?.drawFiguresAfterHandler(machine)
-    this.tracker?.end(changes, last)
-    this.remarks?.handlerEnds()
+    const rows = this.sim.work ? drawing?.stageRowsOf(machine) : undefined
+    drawing?.drawCard(machine, host.entity)
+    const shown = { rows, steps: display.steps - steps }
+    host.shown = cluster.read === 0 ? shown : null
+    return shown
+  }
+
+  private showAgain({ entity }: RecordedHost, shown: Shown): Shown {
+    this.stopNoting()
+    this.reportLines(entity, '{}')
+    // As with a figure, the records must not depend on what is skipped.
+    this.cluster.protocol.display.steps += shown.steps
+    return shown
+  }
+
+  private stopNoting(): void {
+    this.cluster.protocol.interpreter.onLine = null
+    this.tracker?.stop()
+  }
+
+  private reportLines(host: EntityId, changedValues: string): void {
+    if (!this.drawing) return
+    const { sim } = this
+    const report = sim.string(changedValues)
+    sim.report(Kind.linesExecuted, host, sim.string([...this.lines].join()), NONE, report)
   }
 
   /** Reports the lines that a handler executed and the values that it changed, and gives the text of each variable. */
   private reportHandler({ id, state }: Machine): [name: string, text: string][] {
-    const { sim } = this
     const { entity, values } = this.hostOf(id)
-    this.cluster.protocol.interpreter.onLine = null
-    this.tracker?.stop()
+    this.stopNoting()
     const variables = [...state.fields].filter(([name]) => name !== 'id' && name !== 'index')
     const texts = variables.map(([name, value]): [string, string] => [name, textOf(value)])
     if (!this.drawing) return texts
@@ -228,8 +249,7 @@ export class Recorder implements Listener {
       values.set(name, text)
       return [[name, shortenText(text, SHOWN_MAX)]]
     })
-    const report = sim.string(JSON.stringify(Object.fromEntries(changed)))
-    sim.report(Kind.linesExecuted, entity, sim.string([...this.lines].join()), NONE, report)
+    this.reportLines(entity, JSON.stringify(Object.fromEntries(changed)))
     return texts
   }
 

@@ -43,6 +43,8 @@ export class Remarks {
   private speaker!: Speaker
   /** By record and machine. */
   private readonly waits = new Map<string, EntityId[]>()
+  /** A node's copy serves its observers until its variables change. */
+  private readonly copies = new Map<Machine, { readonly node: Instance; readonly steps: number }>()
   private isObserving = false
   /** For each run. */
   private steps: number = PROTOCOL_LIMITS.steps
@@ -115,8 +117,16 @@ export class Remarks {
     if (asked) this.ledger.ask(handled, asked)
     const isBoot = name === 'start' && !asked
     if (isBoot || this.observers.length === 0) return
+    const known = this.copies.get(machine)
+    if (known && this.steps >= 0) {
+      this.event.before = known.node
+      this.steps -= known.steps
+      return
+    }
     this.attempt('An observer', () => {
-      this.event.before = copyOfNode(machine)
+      const node = copyOfNode(machine)
+      this.event.before = node
+      this.copies.set(machine, { node, steps: MAX_STEPS - execution.steps })
     })
   }
 
@@ -133,7 +143,8 @@ export class Remarks {
     this.event.handled.result = shortenText(result, TEXT_MAX)
   }
 
-  handlerEnds(): void {
+  handlerEnds(hasChanged: boolean): void {
+    if (hasChanged) this.copies.delete(this.event.handled.machine)
     this.observe()
     this.ledger.handlerEnds(this.event.handled)
   }

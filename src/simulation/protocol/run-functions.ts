@@ -163,8 +163,13 @@ export function dictOf(entries: readonly (readonly [string, Value])[]): Dict {
   return dict
 }
 
-export const fieldsDict = (fields: Keywords | null): Dict =>
-  dictOf(fields?.names.map((key, i) => [key, fields.values[i] ?? null]) ?? [])
+export function fieldsDict(fields: Keywords | null): Dict {
+  const dict = new Dict()
+  if (!fields) return dict
+  const { names, values } = fields
+  for (let i = 0; i < names.length; i++) dict.set(names[i] as string, values[i] ?? null)
+  return dict
+}
 
 export function describeDelivery({ message, receiver, state, endedNs }: Delivery): Dict {
   const { name, sender, fields, sentNs } = message

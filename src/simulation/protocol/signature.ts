@@ -27,14 +27,15 @@ export function builtin(
   return new Builtin(name, (args, keywords) => {
     if (args.length > names.length) throw new PythonError(`${usage} got too many arguments.`)
     const given: Argument[] = keywords ? [...args] : args
-    for (const [i, key] of keywords?.names.entries() ?? []) {
+    for (let i = 0; keywords && i < keywords.names.length; i++) {
+      const key = keywords.names[i] as string
       const at = names.indexOf(key)
       if (at < 0)
         throw new PythonError(
           `${usage} has no argument “${key}”${REMEDIES.get(`${name} ${key}`) ?? nearest(key, shown)}.`,
         )
       if (given[at] !== undefined) throw new PythonError(`${usage} got “${key}” twice.`)
-      given[at] = keywords?.values[i]
+      given[at] = keywords.values[i]
     }
     for (let i = 0; i < needed; i++)
       if (given[i] === undefined) throw new PythonError(`${usage} needs its “${names[i]}”.`)

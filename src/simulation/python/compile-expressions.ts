@@ -21,7 +21,17 @@ import type {
   Subscript,
 } from './syntax.ts'
 import { reprOf, strOf } from './text.ts'
-import { Dict, Float, type Frame, Instance, List, PySet, Tuple, type Value } from './values.ts'
+import {
+  Dict,
+  Float,
+  type Frame,
+  HostObject,
+  Instance,
+  List,
+  PySet,
+  Tuple,
+  type Value,
+} from './values.ts'
 
 export type Test = (frame: Frame) => boolean
 
@@ -127,6 +137,10 @@ function subscript(node: Subscript, scope: Scope): Evaluate {
     return (frame) => getSlice(object(frame), bounds(frame))
   }
   const index = compileExpression(node.index, scope)
+  if (node.index.kind === 'constant' && !scope.probe) {
+    const key = index([])
+    return (frame) => getItem(object(frame), key)
+  }
   return (frame) => getItem(object(frame), index(frame))
 }
 
@@ -144,7 +158,8 @@ function dict(nodes: Entry[], scope: Scope): Evaluate {
   return (frame) => {
     const result = new Dict()
     charge(entries.length)
-    for (const { key, value } of entries) {
+    for (let i = 0; i < entries.length; i++) {
+      const { key, value } = entries[i]!
       if (key) result.set(key(frame), value(frame))
       else updateDict(result, asDict(value(frame)))
     }
@@ -153,8 +168,8 @@ function dict(nodes: Entry[], scope: Scope): Evaluate {
 }
 
 function fstring(nodes: (string | Field)[], scope: Scope): (frame: Frame) => string {
-  const parts = nodes.map((node): ((frame: Frame) => string) => {
-    if (typeof node === 'string') return () => node
+  const parts = nodes.map((node): string | ((frame: Frame) => string) => {
+    if (typeof node === 'string') return node
     const evaluate = compileExpression(node.value, scope)
     const spec = node.spec && compileExpression(node.spec, scope)
     const convert = node.conversion && (node.conversion === 'r' ? reprOf : strOf)
@@ -166,8 +181,9 @@ function fstring(nodes: (string | Field)[], scope: Scope): (frame: Frame) => str
   })
   return (frame) => {
     let text = ''
-    for (const part of parts) {
-      text += part(frame)
+    for (let i = 0; i < parts.length; i++) {
+      const part = parts[i]!
+      text += typeof part === 'string' ? part : part(frame)
       checkLength(text.length)
     }
     chargeText(text.length)
@@ -196,8 +212,8 @@ function arithmetic(operator: BinaryOperator, left: Evaluate, right: Evaluate): 
 function logical(operands: Evaluate[], stopsAt: boolean): Evaluate {
   const last = operands.pop()!
   return (frame) => {
-    for (const operand of operands) {
-      const value = operand(frame)
+    for (let i = 0; i < operands.length; i++) {
+      const value = operands[i]!(frame)
       if (truthy(value) === stopsAt) return value
     }
     return last(frame)
@@ -226,7 +242,9 @@ export function compileTest(node: Expression, scope: Scope): Test {
 const areSimple = (a: Value, b: Value): boolean =>
   typeof a === 'number'
     ? typeof b === 'number'
-    : typeof a === 'string' && typeof b === 'string' && a.length <= 64
+    : typeof a === 'string'
+      ? typeof b === 'string' && a.length <= 64
+      : a instanceof HostObject && b instanceof HostObject
 const isEqual = (a: Value, b: Value): boolean => (areSimple(a, b) ? a === b : equal(a, b))
 const isUnequal = (a: Value, b: Value): boolean => (areSimple(a, b) ? a !== b : unequal(a, b))
 const difference = (a: Value, b: Value, sign: Ordering): number =>

@@ -140,10 +140,15 @@ export function plainOf(value: Value, depth = 0): Plain {
   if (value instanceof Float && Number.isFinite(value.value)) return value.value
   if (value instanceof Dict) {
     charge(value.size)
-    const entries = [...value.entries()]
-    return Object.fromEntries(
-      entries.map(([key, item]) => [strOf(key), plainOf(item, descend(depth))]),
-    )
+    let plain: Record<string, Plain> = {}
+    for (const [key, item] of value.entries()) {
+      const name = strOf(key)
+      const its = plainOf(item, descend(depth))
+      // Assigning to this name would set the prototype.
+      if (name === '__proto__') plain = { ...plain, [name]: its }
+      else plain[name] = its
+    }
+    return plain
   }
   if (
     value instanceof List ||

@@ -59,6 +59,10 @@ function otherItem(container: Value, index: Value): Value {
 }
 
 export function getItem(container: Value, index: Value): Value {
+  if (typeof index === 'number' && (container instanceof Tuple || container instanceof List)) {
+    const item = container.items.at(index)
+    if (item !== undefined) return item
+  }
   if (container instanceof Dict) {
     const value = container.get(index)
     return value === undefined ? defaultFor(container, index) : value

@@ -19,14 +19,18 @@ export class Watchers {
   private readonly byName = new Map<string, number>()
   private ofContents = 0
   private outdated = 0
+  private hasAssigned = false
 
   read(name: string, value: Value): void {
-    this.byName.set(name, (this.byName.get(name) ?? 0) | state.watcher)
-    if (mayChangeInside(value)) this.ofContents |= state.watcher
+    const { watcher } = state
+    const known = this.byName.get(name) ?? 0
+    if (!(known & watcher)) this.byName.set(name, known | watcher)
+    if (!(this.ofContents & watcher) && mayChangeInside(value)) this.ofContents |= watcher
   }
 
   /** Undefined stands for a variable that is absent, on which any watcher may have relied. */
   assigned(name: string, old: Value | undefined, value: Value | undefined): void {
+    this.hasAssigned = true
     if (old === undefined || value === undefined) this.outdated = ALL
     else this.outdated |= this.byName.get(name) ?? 0
   }
@@ -34,8 +38,14 @@ export class Watchers {
   /** Call it before the node's code runs. */
   begin(): void {
     this.outdated = 0
+    this.hasAssigned = false
     state.newFrom = ++state.epoch
     state.hasChangedContents = false
+  }
+
+  /** Whether any variable has changed since `begin`, even one that no watcher reads. */
+  get hasChanged(): boolean {
+    return this.hasAssigned || state.hasChangedContents
   }
 
   /** Those whose reads have changed since `begin`. */

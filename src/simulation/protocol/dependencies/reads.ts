@@ -45,7 +45,10 @@ export class Reads {
 
   /** The lines of the tests that have led here. An `elif` among them may not have been reached. */
   tests(): number[] {
-    return [...new Set(this.stack.slice(-this.most * 16).flatMap(({ tests }) => tests ?? []))]
+    const lines = new Set<number>()
+    for (const { tests } of this.stack.slice(-this.most * 16))
+      if (tests) for (const line of tests) lines.add(line)
+    return [...lines]
   }
 
   /** The nearest reads come first. */

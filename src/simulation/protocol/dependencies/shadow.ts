@@ -19,13 +19,10 @@ export const tableOf = (value: Dict | PySet | Instance): ReadonlyMap<Key, Value>
   value instanceof Instance ? value.fields : value.map
 
 export const isCollection = (value: Value | undefined): value is Collection =>
-  value instanceof List ||
-  value instanceof Dict ||
-  value instanceof PySet ||
-  (value instanceof Instance &&
-    !value.identity &&
-    !value.cls.traits.isFrozen &&
-    value.epoch !== FROZEN)
+  typeof value === 'object' &&
+  (value instanceof Instance
+    ? !value.identity && !value.cls.traits.isFrozen && value.epoch !== FROZEN
+    : value instanceof List || value instanceof Dict || value instanceof PySet)
 
 /** The most writes that one read stands for. */
 export const READS_MAX = 256

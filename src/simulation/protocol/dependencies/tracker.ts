@@ -44,8 +44,12 @@ interface Handler {
   firstLines: Map<string, number> | null
 }
 
-const merged = (effects: readonly Effect[]): Written[] =>
-  [...new Set(effects.toReversed().flatMap(({ reads }) => reads))].slice(0, WRITES_MAX)
+function merged(effects: readonly Effect[]): Written[] {
+  const all = new Set<Written>()
+  for (const { reads } of effects.toReversed())
+    for (const write of reads) if (all.add(write).size === WRITES_MAX) return [...all]
+  return [...all]
+}
 
 export class Tracker {
   readonly shadows = new Shadows()
