@@ -10,10 +10,12 @@
  * - An **outcome** is a result that a lesson's author has written for one experiment.
  * - A **case** is one that the author has written for all faults in a window of the “What if?” map.
  */
+
 import type { LessonModel } from '../analysis/lesson/model.ts'
 import type { Seating } from '../analysis/lesson/picture-mode.ts'
 import type { Subject } from '../analysis/lesson/subject.ts'
 import type { SelectedStretch } from '../analysis/lesson/why-subject.ts'
+import type { StepCode } from '../analysis/protocol/code-trace.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import type { WrittenCase } from '../scenario/document/schema/case-schema.ts'
 import type { Challenge } from '../scenario/document/schema/challenge-schema.ts'
@@ -122,7 +124,7 @@ export interface Cause {
   readonly repeats?: readonly Pick<Cause, 'at' | 'sentence'>[] | undefined
 }
 
-export interface ExplanationStep {
+export interface ExplanationStep extends StepCode {
   readonly kind: StepKind
   readonly title: string
   /** A blank line separates paragraphs. Placeholders are already filled. */
@@ -136,10 +138,6 @@ export interface ExplanationStep {
   readonly ground?: string | undefined
   /** The rule that sets the subject's duration, if no author has tied it to the headline. Only the command line prints it. */
   readonly timing?: string | undefined
-  /** In a counterexample, which has a step for each cause: the lines of code that the step is about. */
-  readonly lines?: readonly number[] | undefined
-  /** The lines of the tests that let those lines run. */
-  readonly conditions?: readonly number[] | undefined
   /** Only the end of the run decides this result, and `lines` are those of the invariant. */
   readonly isAtEnd?: boolean | undefined
 }

@@ -88,7 +88,10 @@ export function executedAt(trace: Trace, prefix: number): ExecutedLines | null {
     const message = sentMessage(trace, trace.entity(lost))
     return message && sendingLine(message)
   }
-  if (handler <= crash) return null
+  return handler > crash ? executedBy(trace, handler) : null
+}
+
+function executedBy(trace: Trace, handler: RecordIndex): ExecutedLines | null {
   const ends = indexesOf(trace, 'linesExecuted')
   const end = ends[countBelow(ends, handler)]
   const listed = end === undefined ? '' : trace.field(end, 'linesExecuted', 'lines')
@@ -98,4 +101,26 @@ export function executedAt(trace: Trace, prefix: number): ExecutedLines | null {
   const name = trace.field(handler, 'handlerRan', 'handler')
   const sentence = `${node} runs ${name}: ${lines.length > 1 ? 'lines' : 'line'} ${lines.join(', ')}.`
   return { node, lines, sentence }
+}
+
+/** The code that a step of a counterexample is about. */
+export interface StepCode {
+  /** The record of the handler that the step tells of. */
+  readonly handler?: RecordIndex | undefined
+  /** The lines that its sentence names. Only a counterexample's steps have them. */
+  readonly lines?: readonly number[] | undefined
+  /** The lines of the tests that let those lines run. */
+  readonly conditions?: readonly number[] | undefined
+}
+
+/** A step that tells of no handler and no lost message marks nothing, because the latest code has no part in it. */
+export function markedByStep(trace: Trace, prefix: number, step: StepCode): ExecutedLines | null {
+  const { handler, lines: named, conditions = [] } = step
+  const isLoss = trace.kind(prefix - 1) === Kind.lost
+  const executed =
+    handler === undefined ? isLoss && executedAt(trace, prefix) : executedBy(trace, handler)
+  if (!executed) return null
+  const tests =
+    conditions.length > 0 ? ` Lines whose conditions led here: ${conditions.join(', ')}.` : ''
+  return { ...executed, named, conditions, sentence: executed.sentence + tests }
 }

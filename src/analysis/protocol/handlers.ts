@@ -1,7 +1,7 @@
 /** A protocol's run as the handlers that ran, with what each received, changed and sent. */
 
 import { cached } from '../../base/cached.ts'
-import { countWhile } from '../../base/search.ts'
+import { countBelow, countWhile } from '../../base/search.ts'
 import { isCallHandler } from '../../simulation/trace/calls.ts'
 import type { Write } from '../../simulation/trace/dependencies.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
@@ -58,12 +58,16 @@ export const handlersOf = cached((trace: Trace): readonly Handler[] => {
 export const handlerAt = (trace: Trace, record: RecordIndex): Handler | undefined =>
   lastAt(handlersOf(trace), record)
 
-/** The last record that belongs to a handler, such as the violation that it causes. */
-export function lastRecordOf(trace: Trace, { at }: Handler): RecordIndex {
+/** The last record that belongs to a handler, such as the violation that it causes. A fault at its instant does not. */
+export function lastRecordOf(trace: Trace, { at, end }: Handler): RecordIndex {
   const all = handlersOf(trace)
   const next = all[countWhile(all, (each) => each.at <= at)]
-  const end = trace.firstAt(trace.time(at) + 1)
-  if (!next || next.at >= end) return end - 1
+  const faults = (['crash', 'intervention'] as const).flatMap((kind) => {
+    const records = indexesOf(trace, kind)
+    return records[countBelow(records, end)] ?? []
+  })
+  const limit = Math.min(trace.firstAt(trace.time(at) + 1), ...faults)
+  if (!next || next.at >= limit) return limit - 1
   return (next.message === NONE ? next.at : Math.max(at + 1, trace.cause(next.at))) - 1
 }
 

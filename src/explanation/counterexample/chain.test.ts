@@ -7,6 +7,7 @@ import { defaultInputs } from '../../scenario/document/default-inputs.ts'
 import { exercises } from '../../scenario/registry/catalogue.ts'
 import doubleCount from '../../testing/fixtures/double-count.py?raw'
 import halfRelayed from '../../testing/fixtures/half-relayed.py?raw'
+import { HALF_SENT } from '../../testing/fixtures/half-sent.ts'
 import informedEarly from '../../testing/fixtures/informed-early.py?raw'
 import noWriteBack from '../../testing/fixtures/no-write-back.py?raw'
 import slowLease from '../../testing/fixtures/slow-lease.py?raw'
@@ -58,6 +59,25 @@ test('a crash before a send has its handler, its restart, and the test that prev
   }
   expect(without('C restarts')).toEqual(['No step tells “C restarts.”'])
   expect(without('(line 32)')).toEqual([expect.stringContaining('keeps a restart from sending')])
+})
+
+test.each(Object.entries(HALF_SENT))('the steps name the faulty line: %s', async (_name, code) => {
+  const { explanation, story } = await explained(documentFrom(code))
+  const faulty = code.split('\n').findIndex((line) => line.endsWith('# bug')) + 1
+  expect(story).toMatch(/crashes between its sends\. It has sent PURGE\(page='home'\)/)
+  expect(story).not.toContain('page=home')
+  expect(story).toContain(`(line ${faulty})`)
+  expect(explanation.steps.length).toBeLessThanOrEqual(10)
+})
+
+test('the requirement rejects a step that marks other code, and an untold silence', async () => {
+  const document = documentFrom(HALF_SENT['a timer’s test'])
+  const { run, explanation } = await explained(document)
+  const { handler } = explanation.steps[2]
+  const steps = explanation.steps.map((step) => ({ ...step, handler }))
+  expect(problemsIn(document, run, { ...explanation, steps }).join('\n')).toMatch(
+    /not mark the lines that it names.*restarts.* marks the code of C\d.*line 13 keeps O from meeting/s,
+  )
 })
 
 test('an unmet goal names the test that keeps a handler from relaying', async () => {

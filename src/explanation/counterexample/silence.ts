@@ -5,10 +5,12 @@ import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { literal } from '../../analysis/wording/marks.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { SendGuard } from '../../simulation/trace/dependencies.ts'
+import { NONE } from '../../simulation/trace/record.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Fault } from '../faults.ts'
 import type { Root } from './chain.ts'
 import { recordOf } from './effects.ts'
+import { timersSetBy } from './timers.ts'
 
 /** The handler with which a node restarts. */
 export function restartOf(trace: Trace, fault: Fault): Handler | undefined {
@@ -17,13 +19,28 @@ export function restartOf(trace: Trace, fault: Fault): Handler | undefined {
   return start?.name === 'start' && start.host === fault.node?.host ? start : undefined
 }
 
-/** The tests that have kept a handler from sending anything. */
+/** The handler between whose sends a node crashes. */
+export const crashedIn = (trace: Trace, { intervention, at, node }: Fault): Handler | undefined =>
+  intervention.action === 'crash-before'
+    ? handlersOf(trace).findLast((each) => each.at < at && each.host === node?.host)
+    : undefined
+
+/** A restart's losses are not its doing. */
+const isIdle = ({ writes, sends }: Handler): boolean =>
+  sends.length === 0 && writes.every(({ verb }) => verb === 'loses')
+
+/** The tests that have kept a handler from sending anything, or else a start or an idle handler from setting any timer. */
 export function guardsOf(trace: Trace, handler: Handler): readonly SendGuard[] {
   const guards = trace.notes?.dependencies?.guards.get(handler.at)
   if (!guards || handler.sends.length > 0) return []
-  const isStopped = indexesOf(trace, 'messageUnsent').some((at) => handlerAt(trace, at) === handler)
-  return isStopped ? [] : guards
+  if (indexesOf(trace, 'messageUnsent').some((at) => handlerAt(trace, at) === handler)) return []
+  const ofSends = guards.filter(({ prevents }) => prevents === 'send')
+  const isSetting = timersSetBy(trace, handler).length > 0
+  const lacksTimer = !isSetting && (handler.name === 'start' || isIdle(handler))
+  return ofSends.length === 0 && lacksTimer ? guards : ofSends
 }
+
+const pathOf = ({ node, lines }: Handler): string => `${node} ${lines}`
 
 function handlerOf(trace: Trace, root: Root): Handler | undefined {
   if (typeof root === 'object' && 'at' in root) return root
@@ -31,27 +48,44 @@ function handlerOf(trace: Trace, root: Root): Handler | undefined {
 }
 
 /**
- * What an unmet goal rests on besides its `roots`: the handlers that crash before their messages have left, and the
- * tests that silence a restart or a root. Of the roots in which one node runs the same lines, the last stands for all.
+ * What an unmet goal rests on besides its `roots`: the handlers that crash before their messages have left, those that
+ * do nothing to repair a fault, and the tests that silence a restart, a timer or a root. Of the handlers in which one
+ * node runs the same lines, the last stands for all.
  */
 export function silentRoots(
   trace: Trace,
   roots: readonly Root[],
   faults: readonly Fault[],
 ): Root[] {
-  const handlers = roots.flatMap((root) => handlerOf(trace, root) ?? []).sort((a, b) => a.at - b.at)
-  const alike = groupBy(handlers, ({ node, lines }) => `${node} ${lines}`)
-  const silent = [
-    ...[...alike.values()].flatMap((each) => each.slice(-1)),
-    ...faults.flatMap((fault) => restartOf(trace, fault) ?? []),
-  ]
-  const crashing = faults.flatMap(({ intervention, at, node }) =>
-    intervention.action === 'crash-before'
-      ? (handlersOf(trace).findLast((each) => each.at < at && each.host === node?.host) ?? [])
-      : [],
+  const lastOfAlike = (handlers: readonly Handler[]): Handler[] =>
+    [...groupBy(handlers, pathOf).values()].flatMap((each) => each.slice(-1))
+  const told = roots.flatMap((root) => handlerOf(trace, root) ?? []).sort((a, b) => a.at - b.at)
+  const paths = new Set(told.map(pathOf))
+  const since = faults[0]?.at ?? 0
+  const later = lastOfAlike(
+    handlersOf(trace).filter(
+      (each) => each.at > since && each.name !== 'start' && !paths.has(pathOf(each)),
+    ),
   )
+  const restarts = faults.flatMap((fault) => restartOf(trace, fault) ?? [])
+  // Unless a node has restarted, an ignored message is usually a late answer, and an empty list is work that is done.
+  const mayRepair = (handler: Handler): boolean => {
+    const { at, host, message } = handler
+    const guards = guardsOf(trace, handler)
+    const ends = message === NONE ? [host] : [host, trace.parentOf(message)]
+    const hasRestarted = restarts.some((each) => ends.includes(each.host))
+    if (hasRestarted && guards[0]?.prevents === 'send') return message === NONE || isIdle(handler)
+    const tests = isIdle(handler)
+      ? trace.notes?.dependencies?.conditions.get(at)
+      : guards.filter(({ result }) => result !== 'empty')
+    return message === NONE && Boolean(tests?.length)
+  }
+  const repairing = later.filter(mayRepair)
+  const silent = [...lastOfAlike(told), ...repairing, ...restarts]
+  const crashing = faults.flatMap((fault) => crashedIn(trace, fault) ?? [])
   return [
     ...crashing.filter(({ writes }) => writes.length > 0),
+    ...repairing.filter(isIdle),
     ...silent.flatMap((handler) => guardsOf(trace, handler)),
   ]
 }
@@ -59,7 +93,8 @@ export function silentRoots(
 /** A predicate without its subject. */
 export function silenceWords(guards: readonly SendGuard[]): string {
   const tests = guards.map(
-    ({ code, isTrue, line }) => `“${literal(code)}” is ${isTrue} (line ${line})`,
+    ({ code, result, line }) => `“${literal(code)}” is ${result} (line ${line})`,
   )
-  return `sends nothing, because ${joinWithAnd(tests)}.`
+  const lack = guards[0]?.prevents === 'send' ? 'sends nothing' : 'sets no timer'
+  return `${lack}, because ${joinWithAnd(tests)}.`
 }

@@ -155,10 +155,10 @@ export function explainCounterexample(
     for (const stop of stops) earlierPictures.set(stop, earlier)
   }
   const steps = all.map((stop, i): ExplanationStep => {
-    const { at, sentence, isFault, lines, conditions } = stop
+    const { at, sentence, isFault, handler, lines, conditions } = stop
     return {
       kind: isFault ? (i === 0 ? 'change' : 'effect') : 'decision',
-      ...{ title: withoutMarks(sentence).replace(/\.$/, ''), text: '', lines, conditions },
+      ...{ title: withoutMarks(sentence).replace(/\.$/, ''), text: '', handler, lines, conditions },
       picture: { ...(earlierPictures.get(stop) ?? picture), to: cursorAfter(trace, at) },
       causes: causes.slice(0, i + 1),
     }
@@ -168,6 +168,7 @@ export function explainCounterexample(
   const result: ExplanationStep = {
     kind: 'result',
     ...resultWords(context, failure),
+    handler: own?.handler,
     lines: own?.lines ?? evidence.lines,
     conditions: own?.conditions,
     isAtEnd: !last,

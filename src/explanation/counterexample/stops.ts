@@ -3,37 +3,37 @@
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { Addition } from '../../analysis/lesson/picture-mode.ts'
 import { indexesOf } from '../../analysis/lesson/records.ts'
-import { sentMessage } from '../../analysis/protocol/code-trace.ts'
+import { type StepCode, sentMessage } from '../../analysis/protocol/code-trace.ts'
 import type { Write } from '../../analysis/protocol/dependencies.ts'
 import { handlerAt, lastRecordOf, timerOf } from '../../analysis/protocol/handlers.ts'
+import { unsentBy } from '../../analysis/protocol/unsent-copies.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { literal } from '../../analysis/wording/marks.ts'
 import { distinctAscending } from '../../base/arithmetic.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { countWhile } from '../../base/search.ts'
 import { isCallHandler } from '../../simulation/trace/calls.ts'
+import type { Unsent } from '../../simulation/trace/dependencies.ts'
 import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
 import { withRoundedFloats } from '../../simulation/trace/value-text.ts'
 import type { Context } from '../context.ts'
 import type { Fault } from '../faults.ts'
+import { messageName } from '../sentences.ts'
 import type { Link } from './chain.ts'
 import { type Effect, isWrite, recordOf } from './effects.ts'
 import { lossesAt, overwrittenBy } from './overwritten.ts'
-import { restartOf, silenceWords } from './silence.ts'
+import { crashedIn, restartOf, silenceWords } from './silence.ts'
 import { timersEndedBy, timersSetBy, timerWords } from './timers.ts'
 
 /** A stop is one step of a counterexample: a handler, a fault, or a message that a fault stops. */
-export interface Stop {
+export interface Stop extends StepCode {
   /** The last record that its step shows. */
   readonly at: RecordIndex
   readonly sentence: string
   readonly machine: string | undefined
   readonly isFault: boolean
-  /** The lines of the effects that the sentence names. */
   readonly lines: readonly number[]
-  /** The lines of the tests that let those effects happen. */
-  readonly conditions?: readonly number[]
   /** The reason that the handler has stated with `because`. */
   readonly reason?: string | undefined
   readonly writes: readonly Write[]
@@ -50,13 +50,15 @@ const MOST_ENTRIES = 4
 /** Splits a predicate around what it enters, as in `adds S1 to its votes` or `sets its answers[R1] to 0`. */
 const ENTRY = /^(adds |sets its )(.*?)( to .*)$/
 
-/** Names a message, with its fields if they are short. */
-export function messageWords(trace: Trace, frames: readonly number[]): string {
-  const messages = frames.flatMap((frame) => sentMessage(trace, frame) ?? [])
+/** Names equal messages, with their fields if those are short. */
+function namedMessages(messages: readonly Pick<Unsent, 'name' | 'fields'>[]): string {
   const [fields = '', ...others] = new Set(messages.map((each) => withRoundedFloats(each.fields)))
   const isShown = fields !== '' && fields.length <= FIELDS_MAX && others.length === 0
   return `**${messages[0]?.name}**${isShown ? `(${literal(fields)})` : ''}`
 }
+
+export const messageWords = (trace: Trace, frames: readonly number[]): string =>
+  namedMessages(frames.flatMap((frame) => sentMessage(trace, frame) ?? []))
 
 const lineOf = (trace: Trace, effect: Effect): number =>
   isWrite(effect) ? effect.line : (sentMessage(trace, trace.entity(effect))?.line ?? 0)
@@ -197,6 +199,7 @@ export function handlerStop(context: Context, link: Link): Stop {
   const guarding = guards.map(({ line }) => line)
   return {
     at: lastRecordOf(trace, handler),
+    handler: handler.at,
     conditions: [...new Set([...executed.filter((line) => tests.includes(line)), ...guarding])],
     reason: decision?.reason,
     sentence: `${triggerWords(trace, link)}, ${handler.node} ${act}${late.join('')}${why}`,
@@ -259,10 +262,26 @@ function startStop(context: Context, link: Link, others: readonly Stop[]): Stop 
 /** A fault on a message is told after the whole handler that sends it. */
 function toldAt(trace: Trace, { item, intervention, at }: Fault): RecordIndex {
   const sender =
-    intervention.action === 'crash-before'
-      ? handlerAt(trace, at)
-      : item?.type === 'message' && intervention.action !== 'stall' && handlerAt(trace, item.at)
+    item?.type === 'message' && intervention.action !== 'stall' && handlerAt(trace, item.at)
   return sender ? Math.max(at, lastRecordOf(trace, sender)) : at
+}
+
+/** A fault's sentence names its messages as the diagram does. Beside the code, they are named as in the other steps. */
+function faultWords({ trace, unfolded }: LessonModel, fault: Fault): string {
+  const sends = crashedIn(trace, fault)?.sends ?? []
+  const names = [
+    ...unfolded.all
+      .filter((item) => item === fault.item || sends.includes(item.at))
+      .map((item) => ({ ...item, message: sentMessage(trace, item.entity) })),
+    ...unsentBy(trace, fault.record).map((copies) => ({
+      ...copies,
+      message: trace.notes?.dependencies?.unsent.get(copies.at),
+    })),
+  ]
+  return fault.label.replace(/\*\*.+?\*\*/g, (name) => {
+    const messages = names.flatMap((each) => (messageName(each) === name && each.message) || [])
+    return messages.length > 0 ? namedMessages(messages) : name
+  })
 }
 
 /** Equal faults share one stop, at the last of them, unless another stop lies between them. */
@@ -297,12 +316,20 @@ export function faultStops(
       fault.item && fault.intervention.action !== 'crash-before'
         ? [fault.item.at]
         : fault.drawn.flatMap((each) => sentMessage(trace, trace.entity(each))?.record ?? each)
+    const unsent = distinctAscending(
+      unsentBy(trace, fault.record).flatMap(
+        ({ at }) => trace.notes?.dependencies?.unsent.get(at)?.line ?? [],
+      ),
+    )
+    const label = faultWords(model, fault).replace(/\.$/, `${times}${lineWords(unsent)}.`)
     return {
+      handler: then?.handler ?? (start ?? crashedIn(trace, fault))?.at,
+      conditions: then?.conditions,
       at: then?.at ?? (start ? lastRecordOf(trace, start) : toldAt(trace, fault)),
-      sentence: fault.label.replace(/\.$/, `${times}.`) + loses + (then ? ` ${then.sentence}` : ''),
+      sentence: label + loses + (then ? ` ${then.sentence}` : ''),
       machine: fault.node && trace.nameOf(fault.node.host),
       isFault: true,
-      lines: [...lines, ...(then?.lines ?? [])],
+      lines: [...unsent, ...lines, ...(then?.lines ?? [])],
       writes: [...writes, ...(then?.writes ?? [])],
       drawn: [...drawn, ...(then?.drawn ?? [])],
       anchors: fault.drawn,

@@ -5,6 +5,7 @@ import {
   handlerAt,
   handlersOf,
   lastChange,
+  timerOf,
 } from '../../analysis/protocol/handlers.ts'
 import type { Evidence } from '../../simulation/trace/dependencies.ts'
 import { NONE } from '../../simulation/trace/record.ts'
@@ -12,6 +13,7 @@ import type { Context } from '../context.ts'
 import type { Root } from './chain.ts'
 import { type Effect, isWrite, readsOf } from './effects.ts'
 import { erasedBy } from './overwritten.ts'
+import { guardsOf } from './silence.ts'
 
 /** A waiting node is one whose variables the goal has read. */
 export interface Stuck {
@@ -93,6 +95,9 @@ export function stuckOf(context: Context, evidence: Evidence): Stuck {
       return handler && handler.name !== 'start' && involves(handler)
     })
   // What an attempt writes besides its messages, such as a count of retries, matters only if something reads it.
-  const tried = attempts.flatMap((each): Root[] => (each.sends.length > 0 ? each.sends : [each]))
+  const tried = attempts.flatMap((each): readonly Root[] => {
+    const guards = timerOf(each) && !isIdle(each) ? guardsOf(model.trace, each) : []
+    return each.sends.length > 0 ? each.sends : guards.length > 0 ? guards : [each]
+  })
   return { waiting, involves, roots: [...tried, ...ignoring, ...undone] }
 }

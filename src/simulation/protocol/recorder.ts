@@ -292,6 +292,9 @@ export class Recorder implements Listener {
     if (!drawing) return
     const to = sim.string(receivers.map(({ name }) => name).join())
     const label = sim.string(drawing.styleOf(message).label)
+    const { line } = this.cluster.protocol.interpreter
+    const fields = shortenText(fieldsOf(message), VALUE_MAX)
+    this.tracker?.unsent.set(sim.records, { name: message.name.toUpperCase(), fields, line })
     sim.report(Kind.messageUnsent, this.hostOf(message.sender).entity, to, because, label)
   }
 

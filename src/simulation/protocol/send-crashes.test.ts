@@ -91,7 +91,7 @@ describe('a crash between sends', () => {
     const interventions = [parseFault('5ms:crash-before:S/data.1@R2')]
     const { steps } = await explanationOf(document, { ...defaultInputs(document), interventions })
     expect(steps.map(({ text }) => text).join('\n')).toMatch(
-      /S sends DATA to R1\b.*It has sent DATA to R1, but not DATA to R2 and R3 and NOTE to L\./s,
+      /S sends DATA to R1\b.*It has sent DATA to R1, but not DATA to R2 and R3 and NOTE to L \(lines 11 and 12\)\./s,
     )
   })
 

@@ -51,12 +51,20 @@ export interface Evidence {
   readonly comparison: string | undefined
 }
 
-/** A test that has kept a handler from sending a message. */
+/** A test or an empty collection that has kept a handler from sending a message, or from setting a timer that might send one. */
 export interface SendGuard {
+  readonly prevents: 'send' | 'set_timer'
   readonly line: number
   readonly code: string
-  readonly isTrue: boolean
+  readonly result: 'true' | 'false' | 'empty'
   readonly reads: readonly Write[]
+}
+
+/** A message that a crash between sends has stopped. */
+export interface Unsent {
+  readonly name: string
+  readonly fields: string
+  readonly line: number
 }
 
 export interface Dependencies {
@@ -66,6 +74,8 @@ export interface Dependencies {
   readonly conditions: ReadonlyMap<RecordIndex | Write, readonly number[]>
   /** By the record of the handler. */
   readonly guards: ReadonlyMap<RecordIndex, readonly SendGuard[]>
+  /** By the record that reports it. */
+  readonly unsent: ReadonlyMap<RecordIndex, Unsent>
   /** In the order in which they happen. */
   readonly writes: readonly Write[]
   /** By the record of a violation. */

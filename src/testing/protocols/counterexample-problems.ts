@@ -16,6 +16,7 @@ import type { Write } from '../../simulation/trace/dependencies.ts'
 import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
+import { unmarkedLines, untoldSilences } from './step-problems.ts'
 
 /** A write, or the record at which a message is sent. */
 type Effect = Write | RecordIndex
@@ -149,8 +150,14 @@ export function problemsIn(
     ...judged
       .filter(({ handler }) => !ancestors.has(handler))
       .map(({ sentence }) => `The violation does not depend on “${sentence}”`),
+    ...unmarkedLines(run, explanation),
+    ...untoldSilences(document, run, explanation),
   ]
 }
+
+/** The steps name a message as the code does, and a fault's own sentence as the diagram does. */
+const withoutMessages = (sentence: string): string =>
+  sentence.replace(/\*\*.+?\*\*(\(.*?\)(?= (from|to) |\.$))?/g, '')
 
 /** Check's shrinking leaves no idle fault, so each needs a step. An unmet goal also needs the reason of a silent restart. */
 export function untoldFaults(run: ExplainedRun, { steps, witness }: Explanation): string[] {
@@ -159,12 +166,14 @@ export function untoldFaults(run: ExplainedRun, { steps, witness }: Explanation)
   const sentences = (result?.causes ?? []).map(({ sentence }) => sentence)
   const faults = faultsOf(run, null).filter(({ at, isChange }) => isChange && at <= witness)
   return faults.flatMap(({ label, at, intervention }) => {
-    const own = sentences.filter((sentence) => sentence.startsWith(label.slice(0, -1)))
+    const begins = withoutMessages(label).slice(0, -1)
+    const own = sentences.filter((sentence) => withoutMessages(sentence).startsWith(begins))
     if (own.length === 0) return `No step tells “${label}”`
     const start = handlersOf(trace).find((handler) => handler.at >= at)
     const isSilent = intervention.action === 'reboot' && start?.sends.length === 0
     const guards = isSilent && result?.isAtEnd && trace.notes?.dependencies?.guards.get(start.at)
     return (guards || [])
+      .filter(({ prevents }) => prevents === 'send')
       .filter(({ line }) => !own.some((sentence) => sentence.includes(`(line ${line})`)))
       .map(({ code }) => `No step tells that “${code}” keeps a restart from sending.`)
   })

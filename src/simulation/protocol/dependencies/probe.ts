@@ -2,6 +2,7 @@
  * Wraps a protocol's compiled code so that it notes what it reads. This is dynamic slicing by statement: an effect
  * depends on the reads of its own statement, of the local variables in it, and of the conditions that let it happen.
  */
+import { truthy } from '../../python/comparison.ts'
 import { state } from '../../python/limits.ts'
 import type { Probe } from '../../python/probe.ts'
 import type { Assign, Evaluate, Scope } from '../../python/scope.ts'
@@ -17,6 +18,7 @@ import {
   changedCollections,
   decidingLoops,
   methodOf,
+  receiversIn,
   testBefore,
 } from './statements.ts'
 import { codeIn } from './verdict.ts'
@@ -75,7 +77,8 @@ function narrowToDifference(one: Result, other: Result): void {
 export class ReadProbe implements Probe {
   private watching: Reads | null = null
   private evaluations = 0
-  private readonly guards = new SendGuards()
+  /** A test that prevents both is noted for its send, which comes last. */
+  private readonly guards = [new SendGuards('set_timer'), new SendGuards('send')] as const
   private readonly results = new Map<Syntax.Node, Result>()
   private readonly locals = new Map<Scope, Map<string, object>>()
 
@@ -246,10 +249,30 @@ export class ReadProbe implements Probe {
   /** Call it when an `if` has ended. `begun` is its `order`. */
   private noteGuards(reads: Reads, node: Syntax.If, scope: Scope, begun: number): void {
     const taken = node.branches.find(({ body }) => this.resultOf(body[0] ?? node).order > begun)
-    for (const branch of this.guards.preventing(node, taken)) {
-      const code = codeIn(scope.module?.text ?? '', branch.test)
-      reads.guarded({ line: branch.test.line, code, isTrue: branch === taken })
-    }
+    for (const guards of this.guards)
+      for (const branch of guards.preventing(node, taken)) {
+        const code = codeIn(scope.module?.text ?? '', branch.test)
+        const prevents = guards.method
+        const result = branch === taken ? 'true' : 'false'
+        reads.guarded({ prevents, line: branch.test.line, code, result })
+      }
+  }
+
+  /** A loop without a turn and a send without a receiver prevent a message as a test does. */
+  private noteEmpty(
+    reads: Reads,
+    node: Syntax.Statement,
+    of: Syntax.Expression,
+    scope: Scope,
+  ): void {
+    const { value, turns } = this.resultOf(of)
+    const isEmpty =
+      node.kind === 'for'
+        ? turns === 0 && this.guards[1].isRepeatedBy(node)
+        : !(value instanceof Instance || truthy(value))
+    if (!isEmpty) return
+    const code = codeIn(scope.module?.text ?? '', of)
+    reads.guarded({ prevents: 'send', line: node.line, code, result: 'empty' })
   }
 
   statement<T>(
@@ -264,12 +287,13 @@ export class ReadProbe implements Probe {
     }))
     const readTarget = node.kind === 'augmented' ? this.resolver(node.target, scope) : null
     const source = node.kind === 'for' ? this.resultOf(node.source) : null
+    const collection = node.kind === 'for' ? node.source : receiversIn(node)
     // What follows a statement that could have jumped depends on its conditions.
     const isGuard = canJump(node)
     const branches = node.kind === 'if' ? node.branches : node.kind === 'while' ? [node] : []
     const tests = branches.map(({ test }) => test.line)
     const result = this.resultOf(node)
-    this.guards.add(node)
+    for (const guards of this.guards) guards.add(node)
     return (frame) => {
       const { reads } = this
       if (!reads) return execute(frame)
@@ -282,6 +306,7 @@ export class ReadProbe implements Probe {
       result.order = begun
       const outcome = execute(frame)
       if (node.kind === 'if') this.noteGuards(reads, node, scope, begun)
+      if (collection) this.noteEmpty(reads, node, collection, scope)
       if (node.kind === 'return')
         reads.returned = { value: node.value, source: scope.module?.text ?? '' }
       const target = readTarget?.(reads, null)

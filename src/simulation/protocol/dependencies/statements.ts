@@ -25,6 +25,12 @@ const CHANGING = [
 export const methodOf = ({ callee }: Call): Attribute | null =>
   callee.kind === 'attribute' ? callee : null
 
+/** The first argument, if the statement is a send. */
+export const receiversIn = (node: Statement): Expression | undefined =>
+  node.kind === 'expression' && node.value.kind === 'call' && methodOf(node.value)?.name === 'send'
+    ? node.value.args[0]
+    : undefined
+
 function targetsOf(node: Statement): Expression[] {
   const parts = (target: Expression): Expression[] => {
     if (target.kind === 'starred') return parts(target.value)

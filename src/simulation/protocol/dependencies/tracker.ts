@@ -3,7 +3,7 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { state as execution } from '../../python/limits.ts'
 import type { Instance, Value } from '../../python/values.ts'
-import type { Dependencies, Evidence, SendGuard } from '../../trace/dependencies.ts'
+import type { Dependencies, Evidence, SendGuard, Unsent } from '../../trace/dependencies.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Cluster, Machine } from '../cluster.ts'
 import type { Invariant } from '../model.ts'
@@ -53,6 +53,7 @@ function merged(effects: readonly Effect[]): Written[] {
 
 export class Tracker {
   readonly shadows = new Shadows()
+  readonly unsent = new Map<RecordIndex, Unsent>()
   private readonly table = new Map<RecordIndex | Written, readonly Written[]>()
   private readonly conditions = new Map<RecordIndex | Written, readonly number[]>()
   private readonly guards = new Map<RecordIndex, readonly SendGuard[]>()
@@ -85,6 +86,7 @@ export class Tracker {
       evidence: this.evidence,
       conditions: this.conditions,
       guards: this.guards,
+      unsent: this.unsent,
     }
   }
 

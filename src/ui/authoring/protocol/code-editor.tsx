@@ -13,9 +13,9 @@ import {
   useState,
 } from 'react'
 import {
-  currentHandler,
   type ExecutedLines,
   executedAt,
+  markedByStep,
   sendingLine,
   sentMessage,
 } from '../../../analysis/protocol/code-trace.ts'
@@ -82,25 +82,18 @@ function useExecuted(run: RunView | null, view: EditorView | null): ExecutedLine
     const message =
       selection && selectedIn && sentMessage(selectedIn, selectedIn.find(selection.entity))
     if (message) return sendingLine(message)
-    const executed = executedAt(run.trace, prefix)
-    const named = step && run.trace.prefix(step.picture.to) === prefix ? step.lines : undefined
-    if (!named) return executed
+    if (!step?.lines || run.trace.prefix(step.picture.to) !== prefix)
+      return executedAt(run.trace, prefix)
     const editable =
-      view && exercise && steps && step?.kind === 'result'
+      view && exercise && steps && step.kind === 'result'
         ? nearestEditableStep(view.state, exercise, steps)
         : undefined
-    if (step?.isAtEnd) {
+    if (step.isAtEnd) {
       const sentence = 'The run has ended, and the invariant is false.'
-      return withEditableLines({ node: '', lines: named, sentence }, editable)
+      return withEditableLines({ node: '', lines: step.lines, sentence }, editable)
     }
-    // A fault is no handler's doing, except that a restart runs `init`.
-    if (named.length === 0 && currentHandler(run.trace, prefix)) return null
-    const conditions = step?.conditions ?? []
-    const tests =
-      conditions.length > 0 ? ` Lines whose conditions led here: ${conditions.join(', ')}.` : ''
-    if (!executed) return null
-    const sentence = executed.sentence + tests
-    return withEditableLines({ ...executed, named, conditions, sentence }, editable)
+    const marked = markedByStep(run.trace, prefix, step)
+    return marked && withEditableLines(marked, editable)
   }, [run, prefix, selection, selectedIn, step, steps, exercise, view])
 }
 
