@@ -32,3 +32,17 @@ test('an example opens as a copy that runs, and an empty system leaves that copy
   await button('Mine').click()
   await expect(page.getByText('v0 (stale)').first()).toBeVisible()
 })
+
+test('a long story’s outcome stays in view while its rows scroll', async ({ app, page }) => {
+  const text = `system lost-reply\n${'A add 5\n'.repeat(30)}`
+  await page.goto('./')
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({ name: 'long.txt', mimeType: 'text/plain', buffer: Buffer.from(text) })
+  await app.settled()
+  await expect(page.locator('.pinned-outcome').getByText('returns 250')).toBeInViewport({
+    ratio: 1,
+  })
+  await expect(page.locator('[aria-label$="Outcome"]')).not.toBeInViewport()
+})

@@ -19,6 +19,14 @@ export interface HarmMark {
   readonly label: string
 }
 
+/** A message that a fault keeps from one of its receivers for a while. */
+export interface LateCopy {
+  readonly at: RecordIndex
+  readonly host: EntityId
+  /** `held` or `delayed`. */
+  readonly word: string
+}
+
 export interface FigurePlan {
   /** The first instant that is drawn. */
   readonly fromNs: number
@@ -32,6 +40,7 @@ export interface FigurePlan {
   readonly omittedHosts: readonly EntityId[]
   /** The first records of the messages that a fault strikes, or whose arrival does harm. Nothing hides or folds them. */
   readonly struck: readonly RecordIndex[]
+  readonly late: readonly LateCopy[]
   readonly marks: readonly HarmMark[]
   /** The sentence that says what is omitted. It may be empty. */
   readonly note: string

@@ -107,6 +107,8 @@ export interface Item extends Timed, OfPower, Partial<MessageFields> {
     readonly taken?: RecordIndex
     /** It arrives while an earlier message waits, and is never taken. */
     readonly staysOffLane?: boolean
+    /** Only a multicast's arrow that a fault makes late has a label of its own. */
+    readonly label?: string | undefined
   })[]
   readonly dashed?: boolean
   /** The Timeline writes nothing beside its arrow. */

@@ -1,5 +1,6 @@
 /** Leaves out of a session what is too short to read at the Timeline's scale. */
 
+import { cached } from '../../base/cached.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { NS_PER_MS } from '../../base/time-units.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'
@@ -7,14 +8,33 @@ import { NONE } from '../../simulation/trace/record.ts'
 import type { Item, LessonModel } from '../lesson/model.ts'
 import { hasAllUsers } from '../lesson/owners.ts'
 import { Intervals, latest } from '../lesson/sorted.ts'
+import { typedCommandsOf } from '../sandbox/typed-commands.ts'
 import { poolByOwner } from './pool-by-owner.ts'
-import { firstAttemptsOf, haveRoom, LEAST_MESSAGE_WIDTH, MESSAGE_WIDTH, newsOf } from './room.ts'
+import {
+  commandOfItem,
+  firstAttemptsOf,
+  haveRoom,
+  LEAST_MESSAGE_WIDTH,
+  MESSAGE_WIDTH,
+  newsOf,
+} from './room.ts'
 import { isTrack } from './run-tracks.ts'
 import { kindOf } from './session-tracks.ts'
 import { spansIn, type TimeRange } from './track.ts'
 
 export const isInBuild = ({ sections }: LessonModel, { at }: Pick<Item, 'at'>): boolean =>
   latest(sections, at + 1)?.figure === 'activity'
+
+/** The topics of the real user's commands, apart from builds. */
+const plainCommandsOf = cached(({ trace }: LessonModel): Set<string | undefined> => {
+  const plain = typedCommandsOf(trace).own.filter(({ line }) => !/\bmake\b/.test(line))
+  return new Set(plain.map(({ command }) => `command ${command}`))
+})
+
+/** Only a build and other users have too many messages to draw each. */
+export const isOfBusyWork = (model: LessonModel, item: Item): boolean =>
+  (!!model.setup.otherUsers || isInBuild(model, item)) &&
+  !plainCommandsOf(model).has(commandOfItem(model, item))
 
 /** In a longer range, the reads and writes of a build's programs would form knots. */
 const BUILD_DETAIL_NS = 300 * NS_PER_MS

@@ -141,19 +141,15 @@ export function framesWithRoom(
   return spansIn(trace, messagesOf(model), { from, to }, 1).length > 0 ? { from, to } : undefined
 }
 
-/** A scenario from its first drawn line to its end, or to the frame at `time` if the user has gone on. It is undefined for a build, and among other users. */
-export function wholeStory(
+/** A scenario from its first drawn line to its end, or to the frame at `time` if the user has gone on. */
+export const wholeStory = (
   model: LessonModel,
   { fromNs, endNs }: FigurePlan,
   time: number,
-): TimeRange | undefined {
-  if (!model.overview || model.setup.otherUsers) return undefined
-  const range = {
-    from: fromNs,
-    to: Math.max(endNs, fromNs + 1, time > endNs ? frameAt(model, time).to : 0),
-  }
-  return hasBuild(model, range) ? undefined : range
-}
+): TimeRange => ({
+  from: fromNs,
+  to: Math.max(endNs, fromNs + 1, time > endNs ? frameAt(model, time).to : 0),
+})
 
 export const hasBuild = ({ sections, trace }: LessonModel, { from, to }: TimeRange): boolean =>
   sections.some(({ at, figure }, i) => {

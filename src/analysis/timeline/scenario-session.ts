@@ -6,11 +6,13 @@ import { NS_PER_MS } from '../../base/time-units.ts'
 import { NONE } from '../../simulation/trace/record.ts'
 import { withDiscards } from '../lesson/discards.ts'
 import type { FigurePlan } from '../lesson/figure-plan.ts'
+import { withLateLabels } from '../lesson/late-copies.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { withFields } from '../lesson/session-values.ts'
 import { byRecord, Intervals } from '../lesson/sorted.ts'
 import { among } from '../lesson/subject.ts'
-import { withoutGateway } from './detail.ts'
+import { LINEAR, scaleOf } from './axis.ts'
+import { atScale, isOfBusyWork, USERS_DETAIL_NS, withoutGateway } from './detail.ts'
 import { hasBuild } from './frames.ts'
 import { commandOfItem } from './room.ts'
 import { isTrack } from './run-tracks.ts'
@@ -19,6 +21,8 @@ import { valuedSession, valueMarks } from './valued-session.ts'
 
 /** Without a fault, a server is in doubt for less than this. */
 const USUAL_DOUBT_NS = 100 * NS_PER_MS
+/** In px, about that of a chart. */
+const SUMMARY_WIDTH = 900
 
 const isMessage = ({ type }: Item): boolean => type === 'message'
 
@@ -74,6 +78,20 @@ function withoutOnlyFile({ values }: LessonModel, items: readonly Item[]): reado
   )
 }
 
+/** A build and the other users' work are summarised once, as in a long view. The author's other lines keep their arrows. */
+function withBusyWorkSummarised(model: LessonModel, { fromNs, struck }: FigurePlan): LessonModel {
+  const range = {
+    from: fromNs,
+    to: Math.max(model.trace.simulatedNs, fromNs + 2 * USERS_DETAIL_NS),
+  }
+  const summary = atScale(model, range, scaleOf(LINEAR, range, 0, SUMMARY_WIDTH)).unfolded.all
+  const isKept = (item: Item): boolean =>
+    (isMessage(item) && struck.includes(item.at)) || !isOfBusyWork(model, item)
+  const items = [...model.unfolded.all.filter(isKept), ...summary.filter((item) => !isKept(item))]
+  const unfolded = new Intervals(items.sort(byRecord))
+  return { ...model, unfolded, overview: unfolded }
+}
+
 function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): LessonModel {
   const model = valuedSession(whole)
   const first = model.trace.firstAt(plan.fromNs)
@@ -93,7 +111,7 @@ function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): Less
   }))
   const chosen = ({ all }: Intervals<Item>): Intervals<Item> => {
     const items = among(all.filter(isDrawn), isShown).map((item) =>
-      withDiscards(model.trace, withoutGateway(model, item)),
+      withLateLabels(plan, withDiscards(model.trace, withoutGateway(model, item))),
     )
     const marks = [...firstValues(model, items, first), ...valueMarks(model, harms)]
     const told = withoutToldCommands(model, withoutHiddenCommits(model, items))
@@ -101,16 +119,16 @@ function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): Less
     return new Intervals(withoutOnlyFile(model, every))
   }
   const unfolded = chosen(model.unfolded)
-  // Only a build and other users have too many messages to draw each.
   const isBusy =
     model.setup.otherUsers || hasBuild(model, { from: plan.fromNs, to: Number.POSITIVE_INFINITY })
-  return {
+  const detailed = {
     ...model,
     cards: model.cards.filter(isShown),
     lanes: model.lanes.filter(isShown),
     unfolded,
     overview: isBusy && model.overview ? chosen(model.overview) : unfolded,
   }
+  return isBusy && !hasRoutine ? withBusyWorkSummarised(detailed, plan) : detailed
 }
 
 const reductions = cached((_model: LessonModel) =>

@@ -69,6 +69,8 @@ export interface Fate {
 export interface Wait {
   readonly at: RecordIndex
   readonly words: string
+  /** It tells a wait that several operations share, such as a deadlock. It has no full stop. */
+  readonly sentence?: string
 }
 
 export interface Revision {

@@ -6,6 +6,7 @@ import { packetsOf } from '../../../analysis/lesson/packets.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { systemIn } from '../../../scenario/text/parse.ts'
 import { resolvedText } from '../../../testing/runs/resolved-text.ts'
+import { pointAt } from '../../../ui/drawing/picture/sequence/grid.ts'
 import { scenarioFigure } from '../../../ui/teaching/share/figure/scenario-figure.ts'
 import { recordRun } from '../../what-if/recorded-run.ts'
 import { figurePlan } from './figure-plan.ts'
@@ -36,13 +37,17 @@ async function planned(text) {
   })
 }
 
-async function savedWords(text) {
+async function savedPanels(text) {
   const [{ document, resolved, cursor }] = await planned(text)
   // The runs that resolve a text have no figures of their own.
   const runs = [{ run: await recordRun(document, resolved.inputs), resolved, cursor }]
-  const { panels } = await scenarioFigure({ document, title: '', text, runs, hasMachines: false })
-  return panels.flatMap(({ sketch }) => sketch.shapes.flatMap((each) => each.text ?? [])).join(' ')
+  return (await scenarioFigure({ document, title: '', text, runs, hasMachines: false })).panels
 }
+
+const savedWords = async (text) =>
+  (await savedPanels(text))
+    .flatMap(({ sketch }) => sketch.shapes.flatMap((each) => each.text ?? []))
+    .join(' ')
 
 test.each(FILES)('%s names every frame without an arrow, and marks a violation', async (file) => {
   for (const { run, plan, outcome, messages, isInView } of await planned(
@@ -177,4 +182,38 @@ test('a saved figure has no hint', async () => {
   const words = await savedWords('system lamport-clocks\nP1 send P2\nP3 send P2')
   expect(words).toContain('Lamport timestamps')
   expect(words).not.toContain('Choose')
+})
+
+test('a held copy of a multicast has its own label, and passes the mark of the harm', async () => {
+  const panels = await savedPanels(textOf('answer-before-question'))
+  const { sketch } = panels.find((panel) => panel.sketch.lanes.length > 0)
+  const { slots } = sketch.drawn.find(({ type }) => type === 'diagram')
+  const { box } = slots.find(({ item }) => item.tone === 'loss')
+  const question = slots.find(({ item }) => item.type === 'message')
+  const late = question.rays.find(({ tip }) => tip[1] === sketch.lanes[2].y)
+  expect(pointAt(late.line, box.y)[0]).toBeGreaterThan(box.x + box.width)
+  const labels = sketch.shapes.filter(({ text }) => text?.startsWith('held: question'))
+  expect(labels).toHaveLength(1)
+  const { x, y, width, height } = labels[0].box
+  expect(Math.abs(pointAt(late.line, y + height / 2)[0] - x - width / 2)).toBeLessThan(width / 2)
+})
+
+test.each([
+  [textOf('deadlock'), 'T and U wait for each other in a deadlock.'],
+  [
+    textOf('coordinator-crashes'),
+    'T1 blocks: P1 and P2 stay in doubt. D’s “run 2” still waits for the lock on a.',
+  ],
+  [
+    textOf('updates-in-transactions'),
+    'bob’s “echo 150 > savings; commit” is aborted (a conflict).',
+  ],
+  ['system whole-system\nW1 cat no', 'W1’s “cat no” fails (no: No such file or directory).'],
+  [
+    'system whole-system\nW1 cat Makefile\nwait 10 ms',
+    'W1’s “cat Makefile” has not ended (runs on W1).',
+  ],
+])('the outcome of a wait or a failure is a sentence, said once (%#)', async (text, sentence) => {
+  const [{ outcome }] = await planned(text)
+  expect(outcome.text).toBe(sentence)
 })

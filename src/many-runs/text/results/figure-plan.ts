@@ -1,11 +1,11 @@
 /** Says what a scenario's figure is of. The page and the saved figure both draw this. */
 
-import type { FigurePlan, HarmMark } from '../../../analysis/lesson/figure-plan.ts'
+import type { FigurePlan, HarmMark, LateCopy } from '../../../analysis/lesson/figure-plan.ts'
 import { nameOf } from '../../../analysis/lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { injectedIn } from '../../../analysis/lesson/records.ts'
 import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
-import { isInBuild } from '../../../analysis/timeline/detail.ts'
+import { isOfBusyWork } from '../../../analysis/timeline/detail.ts'
 import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
 import { joinWithAnd } from '../../../base/words.ts'
 import { runsShell } from '../../../scenario/document/by-hand.ts'
@@ -17,6 +17,7 @@ import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import { formatIntervention } from '../../../sharing/links/interventions.ts'
 import { actsOn } from '../../../simulation/trace/actions.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
+import type { ActionName } from '../../../simulation/trace/outcomes.ts'
 import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { targetOf } from './instants.ts'
@@ -107,7 +108,25 @@ function struckBy(model: LessonModel, messages: readonly Item[], faults: Interve
   )
 }
 
+const LATE_WORDS: Partial<Record<ActionName, string>> = { hold: 'held', delay: 'delayed' }
+
+const lateCopies = (model: LessonModel, all: readonly Item[], faults: Intervention[]): LateCopy[] =>
+  faults.flatMap((fault) => {
+    const [word, receiver] = [LATE_WORDS[fault.action], fault.target.split('@')[1]]
+    if (!word || !receiver) return []
+    const host = model.trace.find(receiver)
+    return struckBy(model, all, [fault]).map(({ at }) => ({ at, host, word }))
+  })
+
+const hostsOf = (all: readonly { readonly host: EntityId }[]): EntityId[] =>
+  all.map(({ host }) => host)
+
 const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)]
+
+function busyOmissions(model: LessonModel, messages: readonly Item[]): string[] {
+  if (!messages.some((each) => isOfBusyWork(model, each))) return []
+  return [`most messages of ${model.setup.otherUsers ? 'builds and other users' : 'the build'}`]
+}
 
 function noteOf(parts: readonly (readonly [words: string, names: readonly string[]])[]): string {
   const lists = parts.flatMap(([words, names]) =>
@@ -188,27 +207,26 @@ export function figurePlan(
 
   const inView = messages.filter(({ at }) => fromNs <= trace.time(at) && trace.time(at) <= endNs)
   const needed = [
-    ...[...kept.flatMap(partiesOf), ...marks].map(({ host }) => host),
+    ...hostsOf([...kept.flatMap(partiesOf), ...marks]),
     ...faults.flatMap(({ target }) => hostsIn(model, target)),
   ]
   const used = new Set([
     ...parsed.steps.flatMap(({ line, isSetup }) => (isSetup ? [] : hostsIn(model, line.text))),
     ...added.flatMap(({ target }) => hostsIn(model, target)),
-    ...inView.filter(draws).flatMap((each) => partiesOf(each).map(({ host }) => host)),
+    ...hostsOf(inView.filter(draws).flatMap(partiesOf)),
   ])
   const hidden = parsed.hidden.flatMap((word) => machinesNamed(model, word))
   const isIdle = (host: EntityId): boolean => isSaved && inView.length > 0 && !used.has(host)
   const omitted = cards.filter(
     (card) => !needed.includes(card.host) && (hidden.includes(card) || isIdle(card.host)),
   )
-  const hasSetup = parsed.steps.some(({ isSetup }) => isSetup)
   const drawn = new Set(inView.filter(draws).map(nameOf))
   const periodic = inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)
   const omissions = noteOf([
     ['', omittedSetup(parsed, resolved, fromNs)],
     ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
     ['', inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])],
-    ['', inView.some((each) => isInBuild(model, each)) ? ['most messages of the build'] : []],
+    ['', busyOmissions(model, inView)],
     ['', undrawnKinds(model, fromNs, endNs, drawn)],
     [periodic.some((name) => drawn.has(name)) ? 'other periodic' : 'periodic', periodic],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
@@ -219,7 +237,8 @@ export function figurePlan(
       !machinesNamed(model, word).some((card) => omitted.includes(card)),
   )
   const heading = headingOf(document, parsed, run)
-  const omittedHosts = omitted.map(({ host }) => host)
   const note = isSaved ? omissions : `${omissions} ${unusedNote(unused)}`.trim()
-  return { fromNs, endNs, hasSetup, heading, omittedHosts, struck, marks, note, draws, outcomeAt }
+  const faulty = { struck, late: lateCopies(model, kept, faults), marks }
+  const range = { fromNs, endNs, hasSetup: parsed.steps.some(({ isSetup }) => isSetup) }
+  return { ...range, heading, omittedHosts: hostsOf(omitted), ...faulty, note, draws, outcomeAt }
 }

@@ -66,6 +66,20 @@ function curedIn(model: LessonModel, first: FirstPicture): string | undefined {
   return own && !hasFailed(own) && !isNotJudged(own) ? own.label : undefined
 }
 
+/** What follows the name of an operation that has not ended. Its result, if it has no wait, is what it waits for. */
+function ofWaiting(words: string, { result }: Operation, hasWait: boolean): string {
+  if (!hasWait && words === result) return ` still waits for ${words}`
+  if (words.startsWith('waits ')) return ` still ${words}`
+  return hasWait && words !== 'in progress' ? ` has not ended (${words})` : ' has not ended'
+}
+
+/** The list's “fails: no quorum” becomes “fails (no quorum)”, and its “aborted” becomes “is aborted”. */
+function ofFailure(words: string): string {
+  const [fate = '', ...reason] = words.split(': ')
+  const link = /^fails\b/.test(fate) ? ' ' : /^(aborted|stopped)\b/.test(fate) ? ' is ' : ': '
+  return link + fate + (reason.length > 0 ? ` (${reason.join(': ')})` : '')
+}
+
 /** An operation's own sentence tells its final fate, which may lie beyond the picture. */
 function sentenceOf(model: LessonModel, result: Result, prefix: number): string {
   const { action, operation } = result
@@ -75,11 +89,13 @@ function sentenceOf(model: LessonModel, result: Result, prefix: number): string 
   const isFinal = !revision && (end === NONE || knownAt(operation) < prefix)
   // Of a command, the sentence says only that it succeeds.
   const tells = sentence && isFinal && (!isTyped(action) || isHarmful(result))
-  return withStop(
-    tells
-      ? withoutMarks(remark ? `${sentence} (${remark})` : sentence)
-      : `${machineNamer(model)(action.target)}’s “${action.text}”: ${words}`,
-  )
+  const subject = `${machineNamer(model)(action.target)}’s “${action.text}”`
+  const isWaiting = result.state === 'waiting'
+  const wait = isWaiting ? operation.waits?.findLast(({ at }) => at < prefix) : undefined
+  if (wait?.sentence) return withStop(wait.sentence)
+  if (tells) return withStop(withoutMarks(remark ? `${sentence} (${remark})` : sentence))
+  if (isWaiting) return withStop(subject + ofWaiting(words, operation, !!wait))
+  return withStop(subject + (operation.state === 'failed' ? ofFailure(words) : `: ${words}`))
 }
 
 /** A check names processes, such as `C.client`, whereas the lanes name their machines. */

@@ -29,7 +29,7 @@ interface Message {
   refusal?: number
 }
 
-const UNDER_WAY: Outcome = { ...waiting('has not arrived'), end: NONE }
+const UNDER_WAY: Outcome = { ...waiting('has not arrived', 'A packet has not arrived'), end: NONE }
 
 function messagesOf(lesson: Lesson): Message[] {
   const messages: Message[] = []

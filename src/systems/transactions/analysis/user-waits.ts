@@ -23,6 +23,8 @@ class Progress {
   isDown = false
   /** The other transactions of its present deadlock. */
   partners = ''
+  /** That deadlock, in the same words for each of its transactions. */
+  sentence = ''
 
   constructor(coordinator: string) {
     this.coordinator = coordinator
@@ -120,9 +122,10 @@ function addDeadlocks(lesson: Lesson, deadlocks: readonly Deadlock[], add: Add):
   for (const deadlock of deadlocks)
     for (const id of deadlock.cycle) {
       const partners = partnersIn(lesson, deadlock, id)
-      add(id, deadlock.at, (progress) => Object.assign(progress, { partners }))
+      const sentence = `${partnersIn(lesson, deadlock, '')} wait for each other in a deadlock`
+      add(id, deadlock.at, (progress) => Object.assign(progress, { partners, sentence }))
       if (deadlock.end)
-        add(id, deadlock.end, (progress) => Object.assign(progress, { partners: '' }))
+        add(id, deadlock.end, (progress) => Object.assign(progress, { partners: '', sentence: '' }))
     }
 }
 
@@ -163,7 +166,9 @@ export function userWaitsOf(
     for (const { at, apply } of own.sort((a, b) => a.at - b.at)) {
       apply(progress)
       const words = endsTransaction(call) ? progress.words() : progress.clientWords()
-      if (at > start.index && words !== waits.at(-1)?.words) waits.push({ at, words })
+      const { sentence } = progress
+      if (at > start.index && words !== waits.at(-1)?.words)
+        waits.push({ at, words, ...(sentence && { sentence }) })
     }
     return waits
   }

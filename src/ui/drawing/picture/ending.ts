@@ -38,6 +38,7 @@ export function drawEnding(width: number, plan: FigurePlan, cursor: Cursor, scal
     const box = { x: 2, y: 0, width: width - 4, height: top }
     sketch.rect(box, { fill: now.isHarm ? 'loss-tint' : 'sunken' })
     sketch.say(now.text)
+    sketch.outcomeHeight = top
   }
   const ink = now?.isHarm ? 'loss-ink' : 'ink'
   for (const [i, line] of lines.entries())

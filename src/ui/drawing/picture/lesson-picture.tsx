@@ -88,7 +88,7 @@ export function LessonPicture({
         style={drawnHeight === box.height ? undefined : { width, height: drawnHeight }}
       >
         {size.width > 0 && size.height > 0 && (
-          <LessonSvg {...props} size={size} view={view} enlargement={enlargement} scale={scale} />
+          <LessonSvg {...props} {...{ size, view, enlargement, scale }} scrolls={overflows} />
         )}
       </div>
       {(view !== AT_REST || enlargement) && (

@@ -18,6 +18,7 @@ import { sizeBeforeZoom } from './legible-height.ts'
 import type { PictureRun, PictureStep } from './moment.ts'
 import { Passages } from './passages.tsx'
 import { heightOfPart, panelsOfPart } from './picture-part.ts'
+import { PinnedOutcome } from './pinned-outcome.tsx'
 import { AT_REST, type Panel, type PictureSize, scaleFor, sceneOf, type View } from './scene.ts'
 import { Shapes } from './shapes.tsx'
 import { useShownPanels } from './shown-panels.ts'
@@ -50,6 +51,14 @@ const stills = new WeakMap<Element, ReactElement>()
 /** A picture on screen, laid out in the same way but without what can only be pressed. Undefined for any other drawing. */
 export const stillOf = (svg: Element): ReactElement | undefined => stills.get(svg)
 
+const pinnedOutcomes = (panels: readonly Panel[], scale: number): ReactNode =>
+  panels
+    .filter(({ sketch }) => sketch.outcomeHeight > 0)
+    .map(({ comparedRun, sketch, x, y }) => {
+      const top = panels.find((each) => each.comparedRun === comparedRun)?.y ?? 0
+      return <PinnedOutcome key={comparedRun} ending={sketch} {...{ top, x, y, scale }} />
+    })
+
 export function LessonSvg({
   runs,
   step,
@@ -61,6 +70,7 @@ export function LessonSvg({
   view,
   enlargement,
   describe,
+  scrolls,
   part,
   largestLabel = Number.POSITIVE_INFINITY,
   scale = scaleFor(size),
@@ -68,6 +78,8 @@ export function LessonSvg({
   readonly size: PictureSize
   readonly view?: View
   readonly enlargement?: Enlargement | null | undefined
+  /** It is taller than its box. */
+  readonly scrolls?: boolean
   /** Gives a picture that leaves the page its alternative text. */
   readonly describe?: (panels: readonly Panel[]) => string
 }): ReactElement {
@@ -119,22 +131,25 @@ export function LessonSvg({
     </g>
   )
   return (
-    <svg
-      ref={ref}
-      xmlns="http://www.w3.org/2000/svg"
-      aria-label="Lesson picture"
-      className="self-styled"
-      width={size.width}
-      height={height}
-      viewBox={viewBoxOf(frame, enlargement)}
-      data-highlights={JSON.stringify(runs.flatMap((run) => (run.step ?? step)?.highlight ?? []))}
-      data-unknown-figure={unknown}
-    >
-      {describe ? <desc>{describe(panels)}</desc> : null}
-      <rect {...frame} fill="var(--surface)" />
-      {panels.map(draw)}
-      <CauseMarks panels={panels} runs={runs} />
-      {overlay?.(ref, panels)}
-    </svg>
+    <>
+      <svg
+        ref={ref}
+        xmlns="http://www.w3.org/2000/svg"
+        aria-label="Lesson picture"
+        className="self-styled"
+        width={size.width}
+        height={height}
+        viewBox={viewBoxOf(frame, enlargement)}
+        data-highlights={JSON.stringify(runs.flatMap((run) => (run.step ?? step)?.highlight ?? []))}
+        data-unknown-figure={unknown}
+      >
+        {describe ? <desc>{describe(panels)}</desc> : null}
+        <rect {...frame} fill="var(--surface)" />
+        {panels.map(draw)}
+        <CauseMarks panels={panels} runs={runs} />
+        {overlay?.(ref, panels)}
+      </svg>
+      {scrolls && !enlargement ? pinnedOutcomes(panels, scale) : null}
+    </>
   )
 }

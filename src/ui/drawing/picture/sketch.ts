@@ -209,6 +209,8 @@ export class Sketch {
   pointAt?: (machine: string, record: number, time: number) => Point | undefined
   /** The x of a diagram's playhead. What stands right of it would seem to lie in the future. */
   playhead = Number.POSITIVE_INFINITY
+  /** Of the outcome at the top of a scenario's ending, once there is one. */
+  outcomeHeight = 0
   /** Whether a place along its lanes can be read as a time. */
   isToScale = false
   /** Arrowheads and the signs of failures, which nothing may cover. */

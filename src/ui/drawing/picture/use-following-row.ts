@@ -8,7 +8,8 @@ function reveal(panel: Element): void {
   const box = panel.closest('.lesson-drawing')
   if (!box) return
   const [own, outer] = [panel.getBoundingClientRect(), box.getBoundingClientRect()]
-  box.scrollTop += Math.min(own.top - outer.top, Math.max(0, own.bottom - outer.bottom))
+  const pinned = box.querySelector('.pinned-outcome > svg')?.clientHeight ?? 0
+  box.scrollTop += Math.min(own.top - outer.top, Math.max(0, own.bottom + pinned - outer.bottom))
 }
 
 /** An edit brings another run, and must not scroll its author away from the text. */

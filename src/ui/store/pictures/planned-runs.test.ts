@@ -166,3 +166,18 @@ test.each([
 ])('lines and their results number transactions as the figure does: %j', async (text, words) => {
   expect((await resolvedText(text)).runs[0].results.at(-1).words).toBe(words)
 })
+
+test('on a phone, only the held arrow of a multicast goes on in the next rows', async () => {
+  const { rows } = await figureOf(blackboard('causal'), PHONE)
+  const questions = rows.flatMap(({ sketch }) => {
+    const { slots } = sketch.drawn.find(({ type }) => type === 'diagram')
+    return slots
+      .filter(({ item }) => item.type === 'message' && item.label.includes('question'))
+      .map(({ item }) => [item.label.split(' ')[0], item.arrivals.map(({ to }) => to.name)])
+  })
+  expect(questions.length).toBeGreaterThan(1)
+  expect(questions).toEqual([
+    ['question', ['P2', 'P3']],
+    ...questions.slice(1).map(() => ['held:', ['P3']]),
+  ])
+})

@@ -68,7 +68,7 @@ function move(store: StoreApi<Store>, drawn: Drawn, factor: number, shift: numbe
   const [start, end] = isLong ? [axis.place.invert(0), axis.place.invert(1)] : [0, drawn.end]
   const range = transformRange(rangeInView(store, drawn), factor, shift, end, axis, start)
   const magnification = Number((1 / (axis.place(range.to) - axis.place(range.from))).toPrecision(6))
-  const isPlain = isLinear(axis) && !fitsRun
+  const isPlain = isLinear(axis) && !fitsRun && !isLong
   store.setState({
     timeRange: isPlain ? range : { ...range, magnification, ...(fitsRun && { fitsRun }) },
   })

@@ -10,6 +10,7 @@ import { distinctAscending, sum } from '../../../base/arithmetic.ts'
 import { countWhile } from '../../../base/search.ts'
 import { stretchedScale } from '../../../base/stretched-scale.ts'
 import { NS_PER_MS } from '../../../base/time-units.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
 import type { Moment } from '../../drawing/picture/moment.ts'
 import { LONG } from '../../drawing/picture/sequence/timing.ts'
 import { textWidth } from '../../drawing/picture/text.ts'
@@ -94,14 +95,17 @@ function demandsOfEvents(run: ElasticRun, items: readonly Item[]): Demand[] {
  * sender's last message, or the last one that it has received.
  */
 function clearSince(run: ElasticRun, { at, node }: Item, items: readonly Item[]): number {
-  const records = items
-    .filter((each) => each.node === node || each.arrivals.some(({ to }) => to === node))
-    .flatMap((each) => [each, ...each.arrivals])
-    .filter((each) => timeOf(run, each.at) < timeOf(run, at))
-  return Math.max(
-    Math.min(run.range.from, timeOf(run, at)),
-    ...records.map((each) => timeOf(run, each.at)),
-  )
+  const sentNs = timeOf(run, at)
+  let since = Math.min(run.range.from, sentNs)
+  for (const each of items) {
+    if (each.at >= at) break
+    if (each.node !== node && !each.arrivals.some(({ to }) => to === node)) continue
+    for (const record of [each, ...each.arrivals]) {
+      const time = timeOf(run, record.at)
+      if (time < sentNs) since = Math.max(since, time)
+    }
+  }
+  return since
 }
 
 /**
@@ -237,9 +241,11 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
   const { trace, unfolded } = moment.model
   const isEvent = ({ type, at, isValue }: Item): boolean =>
     type !== 'span' && !isValue && at < moment.prefix
-  const items = spansIn(trace, unfolded, range, 3 * MOST_MESSAGES).filter(isEvent)
+  // A scenario on the page scrolls, and so draws only a few of its messages at a time.
+  const most = moment.show.plan && !moment.show.isSaved ? NONE : MOST_MESSAGES
+  const items = spansIn(trace, unfolded, range, 3 * most).filter(isEvent)
   const messages = items.filter(({ type }) => type === 'message')
-  if (messages.length === 0 || messages.length > MOST_MESSAGES) return undefined
+  if (messages.length === 0 || messages.length > most) return undefined
   const first = countWhile(unfolded.all, ({ at }) => at < (items[0]?.at ?? 0))
   const earlier = unfolded.all.slice(Math.max(0, first - EARLIER), first).filter(isEvent)
   const repeats = repeatsThatFit(run, items, earlier, chartWidth)

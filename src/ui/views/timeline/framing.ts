@@ -71,14 +71,11 @@ export function togetherIn(
   width: number,
 ): TimeRange | undefined {
   const plan = step?.show?.plan
-  const whole = plan && wholeStory(model, plan, cursor.time)
-  const range = whole ?? framesWithRoom(model, cursor.time, width)
-  return range && plan
-    ? { ...range, from: Math.max(range.from, Math.min(plan.fromNs, range.to - 1)) }
-    : range
+  return plan ? wholeStory(model, plan, cursor.time) : framesWithRoom(model, cursor.time, width)
 }
 
-export function framed(given: PictureRun, { timeRange, isLive, sharedWidth }: Framing): FramedRun {
+export function framed(given: PictureRun, framing: Framing): FramedRun {
+  const { tab, timeRange, isLive, sharedWidth } = framing
   const run = withoutAddedMarks(given)
   const { model, step, title, cursor, isReadOnly = false } = run
   const level = levelOf(run)
@@ -103,12 +100,17 @@ export function framed(given: PictureRun, { timeRange, isLive, sharedWidth }: Fr
   const { plan, isSaved } = step?.show ?? {}
   const saved =
     plan && isSaved ? { from: plan.fromNs, to: Math.max(cursor.time, plan.fromNs + 1) } : undefined
-  const together = saved ?? (sharedWidth ? togetherIn(run, sharedWidth) : undefined)
+  const story =
+    saved ??
+    (plan && model.overview && tab === 'timeline'
+      ? wholeStory(model, plan, cursor.time)
+      : undefined)
+  const together = story ?? (sharedWidth ? togetherIn(run, sharedWidth) : undefined)
   const whole = topic ? rangeOfTopic(model, topic) : (together ?? frameAt(model, cursor.time))
   const liveFrame = isBuildAt(model, cursor.time) ? buildFrame : growingFrame
   const ofSession = isLive && !topic && !together ? liveFrame(whole, cursor.time) : undefined
   // With other users, no frame depends on when a command ends.
-  const growing = model.setup.otherUsers && !topic && !saved ? whole : ofSession
+  const growing = model.setup.otherUsers && !topic && !story ? whole : ofSession
   const frame = growing ?? whole
   const to: Cursor = { time: (timeRange ?? padRange(frame, [])).to, ordinal: -1 }
   return {

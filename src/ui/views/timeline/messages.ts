@@ -6,7 +6,10 @@ import { groupBy } from '../../../base/group-by.ts'
 import { drawFailure } from '../../drawing/picture/failures.ts'
 import { forLayout, type Moment } from '../../drawing/picture/moment.ts'
 import { drawFailures, type Ray } from '../../drawing/picture/sequence/arrows.ts'
-import { boxAround } from '../../drawing/picture/sketch.ts'
+import { crosses } from '../../drawing/picture/sequence/grid.ts'
+import { touches } from '../../drawing/picture/sequence/labels.ts'
+import { placesAlong } from '../../drawing/picture/sequence/late-arrows.ts'
+import { type Box, boxAround, centreOf } from '../../drawing/picture/sketch.ts'
 import { TONES } from '../../drawing/picture/tones.ts'
 import { addTarget, areTight, arrowsOf, drawArrows, drawLines } from './arrows.ts'
 import { burstsOf, FEW_ARROWS, type TiedArrow } from './bursts.ts'
@@ -80,6 +83,26 @@ function drawSigns(
     })
 }
 
+/** A multicast's arrow that a fault makes late has its own label from its arrival on. */
+function labelLateArrows(
+  { sketch, layers }: Plot,
+  arrows: readonly TiedArrow[],
+  rows: readonly Row[],
+): void {
+  for (const { item, rays } of arrows)
+    for (const { at, label } of item.arrivals) {
+      const ray = rays.find((each) => each.at === at)
+      if (!label || !ray) continue
+      const places = placesAlong([ray.line[0], ray.tip], label, LABEL_HEIGHT - 5)
+      const others = arrows.flatMap((each) => each.rays).filter((each) => each !== ray)
+      const isClear = (place: Box, y = centreOf(place)[1]): boolean =>
+        rows.every((row) => Math.abs(row.y - y) > LABEL_HEIGHT) &&
+        !others.some(({ line }) => crosses(line, y) && touches(place, line))
+      const box = sketch.firstFree([...places.filter((place) => isClear(place)), ...places])
+      if (box) layers.from(at, () => sketch.label(box, label, item.tone))
+    }
+}
+
 /**
  * Draws the lines, and returns a function that writes the labels once all lines are drawn.
  * The more messages there are, the less each gets. 25 arrows are 2 px thick, and may all have labels. 50 are thinner,
@@ -122,6 +145,7 @@ export function drawMessages(plot: Plot, items: readonly Item[], rows: readonly 
   plot.signs.push(...failed.map(({ tip }) => boxAround(tip, 16, 14)))
   return () => {
     drawSigns(plot, failed, isCrowded ? failed : signed)
+    labelLateArrows(plot, arrows, rows)
     const isBrief = isTight && bursts.length * LONG_LABEL > plot.right - plot.left
     const labelling: Labelling = { rows, arrows, isBrief, placed: [], leaders: [], written: [] }
     // Each label of a session has its room before its arrow, which a later label must not take.

@@ -69,7 +69,7 @@ test('two members show their two orders, and a late reply is discarded', async (
     ['add 100', 'interest'],
     ['interest', 'add 100'],
   ])
-  expect(texts).toContain('discarded')
+  expect(texts).toEqual(expect.arrayContaining(['discarded', 'delayed: add 100']))
 })
 
 test.each(['WRITE 90', 'WRITE x', 'WRITE x = 90'])(
@@ -94,7 +94,7 @@ test('compared runs each have their heading, their servers and their outcome', a
     'system whole-system\nset fileServers=1\ncompare fileServers=3\nsetup W1 echo 9 > x\nW1 echo 90 > x\ncrash F1\nW2 cat x',
   )
   expect(texts.join(' | ')).toMatch(
-    /Run 1: File servers: 1.*“cat x”: fails: its server is silent.*Run 2: File servers: 3.*F3.*“cat x”: 90\./,
+    /Run 1: File servers: 1.*“cat x” fails \(its server is silent\).*Run 2: File servers: 3.*F3.*“cat x”: 90\./,
   )
   expect(texts.filter((text) => text === 'commit T1')).toHaveLength(2)
 })

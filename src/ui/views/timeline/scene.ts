@@ -245,7 +245,7 @@ function layouts(): (
     const shown = chosen?.magnification ?? times
     const from = times > 1 && !chosen && run ? placeOfCursor(axis, run, times) : place
     const ofUser = isZoomed(chosen) ? rangeOn(axis, chosen) : null
-    const timeRange = from !== undefined && axis.isElastic ? viewFrom(axis, from, shown) : ofUser
+    const timeRange = from !== undefined && axes.length > 0 ? viewFrom(axis, from, shown) : ofUser
     const layout = { ...own, timeRange, isScrolled: times > 1 && shown < UNNOTICED_ZOOM * times }
     return kept(frame(layout), size, layout, changes)
   }
@@ -253,7 +253,9 @@ function layouts(): (
 
 function endingOf(run: PictureRun, width: number): Sketch | undefined {
   const { step } = run
-  return step?.show?.hasValues ? step.whole?.ending(momentOf(run, step), width, false) : undefined
+  if (!step?.show?.hasValues) return undefined
+  // The Timeline follows the plan, whichever figure the Diagram has.
+  return step.whole?.ending({ ...momentOf(run, step), figures: undefined }, width, false)
 }
 
 /** In a low box, the chart keeps its height, and the ending is reached by scrolling. */
@@ -345,7 +347,6 @@ export function timelineScenes(): (
     const { range, x, left, right } = (panels[0] as { plot: Plot }).plot
     const [axis, fitsRun] = [all[0]?.run.axis ?? LINEAR, settings.timeRange?.fitsRun]
     const isListOnRight = !!axis.isElastic && !(runs[0] && chartKindOf(runs[0].model) === 'summary')
-    const isLong = times > 1 && !!axis.isElastic
     return {
       panels,
       range,
@@ -355,7 +356,7 @@ export function timelineScenes(): (
       left,
       right,
       isListOnRight,
-      isLong,
+      isLong: times > 1,
       height: y + below,
     }
   }

@@ -11,6 +11,7 @@ import {
 import { clamp } from '../../../base/arithmetic.ts'
 import { CauseMarks } from '../../drawing/picture/cause-marks.tsx'
 import type { PictureProps } from '../../drawing/picture/lesson-svg.tsx'
+import { PinnedOutcome } from '../../drawing/picture/pinned-outcome.tsx'
 import { Shapes } from '../../drawing/picture/shapes.tsx'
 import { useShownPanels } from '../../drawing/picture/shown-panels.ts'
 import { Targets } from '../../drawing/picture/targets.tsx'
@@ -78,6 +79,13 @@ function StickyAxes({
     </div>
   ))
 }
+
+const pinnedOutcomes = ({ panels }: TimelineScene, scale: number): ReactNode =>
+  panels.map(({ comparedRun, ending, sketch, x, y }) =>
+    ending ? (
+      <PinnedOutcome key={comparedRun} {...{ ending, x, scale }} top={y} y={y + sketch.height} />
+    ) : null,
+  )
 
 export function TimelineSvg({
   runs,
@@ -153,6 +161,7 @@ export function TimelineSvg({
           <LaneGestures svg={ref} run={runs[0]} lanes={lanesOfTimeline(runs[0], scene)} />
         ) : null}
       </svg>
+      {scrolls ? pinnedOutcomes(scene, scale) : null}
     </>
   )
 }

@@ -41,7 +41,7 @@ const chartAt = (model, cursor, show) => chartOf(runAt(model, cursor, show))
 
 /** The saved figure of a scenario whose setup ends at `fromNs`, and which hides nothing. */
 function figureAt(model, cursor, fromNs) {
-  const plan = { fromNs, endNs: cursor.time, omittedHosts: [], struck: [], marks: [] }
+  const plan = { fromNs, endNs: cursor.time, omittedHosts: [], struck: [], late: [], marks: [] }
   const run = runAt(model, cursor, { hasValues: true, isSaved: true })
   return chartOf(withPlan(run, { ...plan, draws: () => true }))
 }

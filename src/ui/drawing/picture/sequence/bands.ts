@@ -24,7 +24,6 @@ import {
   afterEarlier,
   afterEnclosed,
   afterMark,
-  afterSigns,
   endsBar,
   pastWait,
   ringOf,
@@ -44,6 +43,7 @@ import {
   type WaitBand,
 } from './grid.ts'
 import type { Entry, Gap, Group } from './groups.ts'
+import { clearEnd } from './late-arrows.ts'
 import { arrivalTime, type Wait } from './timing.ts'
 
 type Start = Pick<Slot, 'isAligned' | 'isCarried'>
@@ -91,7 +91,7 @@ export class Bands {
     return Math.max(...this.edges, this.ticks.at(-1)?.reach ?? 0)
   }
 
-  private free(band: number): number {
+  free(band: number): number {
     return (this.edges[band] ?? 0) + CLEARANCE
   }
   private take(band: number, x: number): void {
@@ -312,7 +312,7 @@ export class Bands {
         : this.headOn(band),
       isBar ? afterBarStarts(this.barStarts, this.grid.timeOf(at)) : this.afterLastArrival(at),
       afterEarlier(this, arrivalTime(item, at, this.grid.timeOf), isBar),
-      this.style.keepsClear ? afterSigns(this.slots.values(), item, arrival, this.grid) : 0,
+      clearEnd(this, entry, arrival),
     )
     if (!isBar && this.grid.separatesArrivals) this.lastArrival = { time: this.grid.timeOf(at), x }
     endXs[arrival] = x

@@ -17,6 +17,8 @@ export interface Grid extends Lanes {
   readonly reserved?: readonly Box[]
   /** Arrivals at different times keep apart even on different lanes, because bands end at them. */
   readonly separatesArrivals?: boolean
+  /** A flat arrow ends far enough after a mark on its receiver's lane to pass beside it. */
+  readonly clearsMarks?: boolean
   readonly phases: readonly Status[]
   /** A kernel needs time for each message that it sends, whereas a protocol's node needs none. */
   readonly sendingTakesTime: boolean

@@ -31,6 +31,7 @@ import {
   textOf,
 } from './grid.ts'
 import { isFree, touches } from './labels.ts'
+import { drawLateLabels } from './late-arrows.ts'
 import type { Layout } from './layout.ts'
 import { hasPassed, placesAtStart, placesAtTip } from './moving-label.ts'
 import { writeBoxOf } from './writes.ts'
@@ -262,6 +263,10 @@ function needsHeight({ grows, show, range, prefix }: Moment, shown: readonly Pla
   return shown.some((each) => isMisplaced(each, shown) || coversEnd(each))
 }
 
+/** On a time axis, a frame that waits for the network has no arrow yet. */
+const isQueued = ({ axis }: Layout, { x, item }: Slot, prefix: number, playhead: number): boolean =>
+  !!axis && item.type === 'message' && item.end >= prefix && x > playhead + 0.5
+
 export function drawItems(
   sketch: Sketch,
   moment: Moment,
@@ -273,19 +278,17 @@ export function drawItems(
   const { slots, brackets, grid } = layout
   const marked = slots.find(({ group }) => group.matches.length > 0)
   const focus = range ? 0 : Math.max(step?.from ?? 0, marked?.item.at ?? 0)
-  // On a time axis, a frame that waits for the network has no arrow yet.
-  const isQueued = ({ x, item }: Slot): boolean =>
-    !!layout.axis && item.type === 'message' && item.end >= prefix && x > playhead + 0.5
+  const waits = (slot: Slot): boolean => isQueued(layout, slot, prefix, playhead)
   const shown = slots
     .filter(({ item }) => item.at < Math.max(1, prefix))
     .map((slot) => ({
       ...slot,
-      box: isQueued(slot) ? undefined : boxNow(sketch, layout, slot, prefix),
+      box: waits(slot) ? undefined : boxNow(sketch, layout, slot, prefix),
       lit: slot.group.matches.filter((pattern) => moment.highlights.patterns.includes(pattern)),
       item: staged(slot.item, moment),
       write: writeBoxOf(moment.model.trace, layout, slot, playhead),
       ahead: layout.axis ? undefined : placeAhead(sketch, slot, prefix, playhead),
-      rays: isQueued(slot) ? [] : raysOf(moment, layout, slot, playhead),
+      rays: waits(slot) ? [] : raysOf(moment, layout, slot, playhead),
       isContext:
         slot.group.matches.length === 0 && (slot.source.repeats?.at(-1) ?? slot.item).end < focus,
     }))
@@ -328,6 +331,7 @@ export function drawItems(
     drawLabel(sketch, layout, each, prefix)
     addTarget(sketch, moment, layout, each)
   })
+  drawLateLabels(sketch, layout, prefix, playhead)
   for (const bracket of repeated) drawRounds(sketch, layout, bracket, until)
   const covered = [...breakBoxesOf(layout), ...shown.flatMap(spaceAfterDelivered)]
   drawFailures(sketch, moment, shown.flatMap(raysIn), covered, wordsOnLanes)

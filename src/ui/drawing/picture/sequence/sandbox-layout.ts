@@ -49,7 +49,7 @@ function densityOf({ show }: Moment): Density {
 /** An item as it is known before a record. */
 export function knownBefore(item: Item, until: RecordIndex): Item {
   const arrivals = item.arrivals.map(({ taken, ...arrival }) => {
-    if (arrival.at >= until) return { to: arrival.to, at: NONE }
+    if (arrival.at >= until) return { to: arrival.to, at: NONE, label: arrival.label }
     return taken !== undefined && taken < until ? { ...arrival, taken } : arrival
   })
   const stages = item.stages?.filter(({ at }) => at < until)

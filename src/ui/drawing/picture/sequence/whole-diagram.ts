@@ -1,7 +1,9 @@
 /** Draws a scenario's Diagram as its plan says: the lanes and messages that it keeps, in as many rows as they need. */
+
 import { withDiscards } from '../../../../analysis/lesson/discards.ts'
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
 import { forcedTimeouts } from '../../../../analysis/lesson/forced-timeouts.ts'
+import { withLateLabels } from '../../../../analysis/lesson/late-copies.ts'
 import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
 import { byRecord, Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { among } from '../../../../analysis/lesson/subject.ts'
@@ -57,7 +59,9 @@ const drawnModel = cached((plan: FigurePlan) =>
         : []
     })
     const all = [
-      ...itemsInView(model, plan).map((item) => withDiscards(model.trace, item)),
+      ...itemsInView(model, plan).map((item) =>
+        withLateLabels(plan, withDiscards(model.trace, item)),
+      ),
       ...forcedTimeouts(model).filter(({ at }) => model.trace.time(at) >= plan.fromNs),
       ...marks,
     ].sort(byRecord)

@@ -58,7 +58,7 @@ export interface Whole {
 }
 
 function gridIn({ moment }: Whole, size: Size): Grid {
-  const grid = gridOf(moment, size, [])
+  const grid = { ...gridOf(moment, size, []), clearsMarks: true }
   return moment.show.isSaved ? grid : { ...grid, width: grid.width - HEADROOM }
 }
 
@@ -69,12 +69,22 @@ const edgeOf = ({ until }: Whole, items: readonly Item[], end: number): RecordIn
 const carriedInto = (items: readonly Item[], first: number): Item[] =>
   items.slice(0, first).filter(({ end, type }) => type !== 'mark' && end > (items[first]?.at ?? 0))
 
+/** Of a multicast, only the arrows that are still on their way go on in the next row. Another would seem to arrive twice. */
+function restOf(item: Item, from: RecordIndex): Item {
+  const arrivals = item.arrivals.filter(({ at, taken = at }) => taken >= from)
+  const [only, other] = arrivals
+  if (!only || arrivals.length === item.arrivals.length) return item
+  if (other || !only.label) return { ...item, arrivals }
+  return { ...item, label: only.label, arrivals: [{ ...only, label: undefined }] }
+}
+
 function selectionOf(whole: Whole, items: readonly Item[], [first, end]: Row): Selection {
   const { trace } = whole.moment.model
   const until = edgeOf(whole, items, end)
   const from = first > 0 ? (items[first]?.at ?? 0) : trace.firstAt(whole.plan.fromNs)
   // An arrow that ends in the next row is still on its way in this one.
-  const drawn = [...carriedInto(items, first), ...items.slice(first, end)].map((item) =>
+  const carried = carriedInto(items, first).map((item) => restOf(item, from))
+  const drawn = [...carried, ...items.slice(first, end)].map((item) =>
     item.type === 'message' && item.end >= until ? knownBefore(item, until) : item,
   )
   return {
