@@ -6,6 +6,10 @@ const [A, B, C] = ['a', 'b', 'c'].map((id) => ({
   inputs: { seed: 1 },
   level: 'everything',
 }))
+const finish = ({ listener }, summary) => {
+  listener.setup('setup')
+  listener.done(summary)
+}
 const nextTask = () => new Promise((resolve) => setTimeout(resolve))
 
 function setUp() {
@@ -24,9 +28,11 @@ function setUp() {
 
 test('a run in progress is taken over, and its listener hears all of it in order', async () => {
   const { early, runs, heard, listener } = setUp()
+  early.onFinished = (run) => heard.push(run)
   early.expect(A)
   const worker = runs[0].listener
   worker.setup('setup')
+  expect(early.take(A)).toBeUndefined()
   early.run({ ...A }, listener)
   worker.chunk('chunk')
   expect(heard).toEqual([])
@@ -36,15 +42,16 @@ test('a run in progress is taken over, and its listener hears all of it in order
   expect(runs).toMatchObject([{ listener: { isEarly: false } }])
 })
 
-test('the latest job goes first, none runs twice, and a request drops those that wait', async () => {
-  const { early, runs, heard, listener } = setUp()
+test('the latest job goes first, none runs twice, and a request drops those that wait', () => {
+  const { early, runs, heard } = setUp()
+  early.onFinished = ({ summary }) => heard.push(summary)
   for (const job of [A, B, C, A]) early.expect(job)
-  runs[0].listener.done('a')
-  early.run(A, listener)
-  runs[1].listener.done('c')
-  await nextTask()
+  finish(runs[0], 'a')
+  expect(early.take(A)).toMatchObject({ job: A, setup: 'setup', summary: 'a' })
+  finish(runs[1], 'c')
   expect(runs.map(({ job }) => job)).toEqual([A, C])
-  expect(heard).toEqual(['a'])
+  expect(heard).toEqual(['a', 'cancelled'])
+  expect([early.take(A), early.take(C)]).toEqual([undefined, undefined])
 })
 
 test.each([
@@ -55,8 +62,10 @@ test.each([
 ])('a run that %s is simulated afresh', (_, job, end, isIdle) => {
   const { early, client, runs, listener } = setUp()
   early.expect(A)
+  runs[0].listener.setup('setup')
   runs[0].listener[end]()
   client.isIdle = isIdle
+  expect(early.take(job)).toBeUndefined()
   early.run(job, listener)
   expect(runs[1]).toEqual({ job, listener })
 })
@@ -71,7 +80,7 @@ test('an early run displaces no requested one', () => {
 test('a cancelled run reports nothing', async () => {
   const { early, runs, heard, listener } = setUp()
   early.expect(A)
-  runs[0].listener.done('a')
+  runs[0].listener.setup('setup')
   early.run(A, listener)()
   await nextTask()
   expect(heard).toEqual(['cancelled'])

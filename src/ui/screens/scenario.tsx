@@ -7,6 +7,8 @@ import { useEarlyLoading } from './use-early-loading.ts'
 import { useOpeningMotion } from './use-opening-motion.ts'
 import { usePrint } from './use-print.ts'
 
+export { rehearse } from './rehearsal.tsx'
+
 export function Scenario(): ReactElement {
   useEarlyLoading()
   usePrint()

@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import type { AppActions } from './app-actions.ts'
-import type { AppState, FindScenario, Store } from './app-state.ts'
+import type { AppState, FindScenario, Opening, Store } from './app-state.ts'
 import { entryLinksOf } from './links/entry-links.ts'
 import { openLecture } from './links/lecture.ts'
 import { readLink } from './links/link.ts'
@@ -96,6 +96,13 @@ async function practise(store: StoreApi<Store>, find: FindScenario): Promise<voi
   else notify(read)
 }
 
+export const cardOpening = (document: ScenarioDocument): Opening => ({
+  document,
+  authored: false,
+  inputs: defaultInputs(document),
+  tab: 'diagram',
+})
+
 function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
   const { notify, openRun } = store.getState()
   const found = find(id)
@@ -104,7 +111,7 @@ function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
     return notify({ sentence: `There is no lesson “${id}”. Choose one below.` })
   }
   const start = (document: ScenarioDocument): void => {
-    openRun({ document, authored: false, inputs: defaultInputs(document), tab: 'diagram' })
+    openRun(cardOpening(document))
     store.setState(({ embed }) => ({ awaitsFirstMotion: !embed }))
   }
   if (!(found instanceof Promise)) return start(found)

@@ -1,5 +1,7 @@
 /** Story text whose glossary terms open their definition. */
-import { Fragment, type ReactElement, type ReactNode, useMemo, useState } from 'react'
+import { Fragment, type ReactElement, type ReactNode, useState } from 'react'
+import { cached } from '../../../base/cached.ts'
+import { LruCache } from '../../../base/lru-cache.ts'
 import type { GlossaryEntry } from '../../../scenario/document/library-entry.ts'
 import { isolateRightToLeft } from '../../drawing/controls/bold.tsx'
 import { Definition } from '../../site/loading/idle-parts.ts'
@@ -16,12 +18,26 @@ interface Props {
   readonly inks?: Inks | undefined
 }
 
+type Finder = ReturnType<typeof termFinder>
+
+const NO_TERMS: readonly GlossaryEntry[] = []
+/** This is about a screen of the gallery's cards. */
+const FINDERS_KEPT = 16
+const findersOf = cached(
+  (_: readonly GlossaryEntry[]) => new LruCache<string, Finder>(FINDERS_KEPT),
+)
+
+/** A finder's pattern names every term, and is slow to build, so a lesson's texts share one. */
+function finderFor(glossary: readonly GlossaryEntry[], scenario = ''): Finder {
+  const finders = findersOf(glossary)
+  const finder = finders.get(scenario) ?? termFinder(glossary, scenario)
+  finders.set(scenario, finder)
+  return finder
+}
+
 export function GlossaryText({ text, scenario, inks }: Props): ReactElement {
   const glossary = useGlossary()
-  const split = useMemo(
-    () => termFinder(typeof glossary === 'string' ? [] : glossary, scenario),
-    [glossary, scenario],
-  )
+  const split = finderFor(typeof glossary === 'string' ? NO_TERMS : glossary, scenario)
   const pieces = withInks(split(text), inks)
   // The key replaces the whole element: a browser's translator may have swapped its text nodes.
   return (

@@ -13,6 +13,7 @@ import { keepRounds } from '../../store/story/kept-rounds.ts'
 import { recordProgress } from '../../store/story/progress.ts'
 import { listenToKeys, press } from '../keyboard/keyboard.ts'
 import { findScenario } from './library.ts'
+import { loadScenario } from './parts.ts'
 import { recogniseOwnWork } from './recognise-own-work.ts'
 
 export { Spoken } from '../chrome/spoken.tsx'
@@ -50,6 +51,11 @@ export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[])
     runs.startWorker()
     void loadGlossary()
   }
+  // Opening the lesson repeats whatever fails here, and then reports it.
+  runs.early.onFinished = (run) =>
+    loadScenario()
+      .then(({ rehearse }) => rehearse(store, run))
+      .catch(() => undefined)
   addActions(store, findScenario, runs)
   startPlayback(store)
   recordProgress(store)

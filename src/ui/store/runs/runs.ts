@@ -134,7 +134,13 @@ export class Runs {
         notify({ sentence: missed, isAboutRun: true })
     }
     this.stop()
-    this.stopMain = this.early.run(this.jobFor(inputs, document), {
+    const job = this.jobFor(inputs, document)
+    const finished = this.early.take(job)
+    if (finished) {
+      Object.assign(incoming, finished)
+      return show()
+    }
+    this.stopMain = this.early.run(job, {
       setup: (setup, past = []) => {
         const trace = new Trace(past, this.store.getState().run?.trace)
         Object.assign(incoming, { setup, trace, chunks: past.length })
@@ -157,7 +163,8 @@ export class Runs {
   private append(incoming: Incoming, chunk: Chunk, show: () => void): void {
     incoming.trace.append(chunk)
     if (incoming.chunks++ === 0) {
-      show()
+      // The summary follows the last chunk at once, and shows the run.
+      if (!chunk.last) show()
     } else {
       this.scheduleRedraw(incoming)
       this.locateSteps(incoming, false)
