@@ -217,3 +217,15 @@ test.each([
   const [{ outcome }] = await planned(text)
   expect(outcome.text).toBe(sentence)
 })
+
+test('a deleted entry is marked, a write has its value, and signs have a key', async () => {
+  const [raft, pages] = [
+    await savedWords(textOf('isolated-leader')),
+    await savedWords(textOf('lost-update')),
+  ]
+  expect(raft).toMatch(/write\s1:\s(deleted|overwritten)/)
+  expect(raft).toContain('Two bars end a message that is cut off.')
+  expect(raft).not.toContain('small circle')
+  expect(pages.match(/WRITE\sp0\s=\s1/g)).toHaveLength(2)
+  expect(pages).toContain('From a small circle on, a message waits for its receiver.')
+})

@@ -72,9 +72,12 @@ function nameMessages(lesson: Lesson): void {
       return isRunByHand(lesson)
         ? { name: 'value', value: `${value}`, alias: `${value} sold` }
         : `${value} sold`
-    return request.endsWith('leaf')
-      ? { name: request.slice(0, -5).toUpperCase(), subject: `p${text.split(' ')[0]}` }
-      : request.toUpperCase()
+    if (!request.endsWith('leaf')) return request.toUpperCase()
+    const [page, written] = text.split(' ')
+    const access = { name: request.slice(0, -5).toUpperCase(), subject: `p${page}` }
+    return written && isRunByHand(lesson)
+      ? { ...access, value: written, alias: `WRITE p${page}` }
+      : access
   })
 }
 

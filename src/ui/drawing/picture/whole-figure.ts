@@ -8,7 +8,7 @@ import { keptSize, type PictureBox } from './kept-size.ts'
 import { sizeBeforeZoom } from './legible-height.ts'
 import { type PictureRun, type WholeFigure, withBeside } from './moment.ts'
 import { type Panel, type PictureSize, scaleFor, sceneOf } from './scene.ts'
-import { addWholeDiagram } from './sequence/whole-diagram.ts'
+import { addWholeDiagram, keyOf } from './sequence/whole-diagram.ts'
 
 const SIZES_KEPT = 16
 
@@ -52,11 +52,11 @@ const WHOLE_FIGURE: WholeFigure = {
   sizeOf,
   addDiagram: addWholeDiagram,
   sessionOf: scenarioSession,
-  ending({ show: { plan }, time, figures }, width, isDiagram) {
+  ending({ show: { plan }, model, time, figures }, width, isDiagram) {
     if (!plan) return undefined
     // A system's own figure, such as a ring, chooses what it draws, so the plan's omissions are not its own.
     const note = figures?.includes('sequence') === false ? '' : plan.note
-    const scale = isDiagram ? 'Not to scale.' : ''
+    const scale = isDiagram ? `Not to scale.${keyOf(plan)(model)}` : ''
     return drawEnding(width, { ...plan, note }, { time, ordinal: -1 }, scale)
   },
 }

@@ -9,7 +9,7 @@ import { drawFailures, type Ray } from '../../drawing/picture/sequence/arrows.ts
 import { crosses } from '../../drawing/picture/sequence/grid.ts'
 import { touches } from '../../drawing/picture/sequence/labels.ts'
 import { placesAlong } from '../../drawing/picture/sequence/late-arrows.ts'
-import { type Box, boxAround, centreOf } from '../../drawing/picture/sketch.ts'
+import { boxAround, centreOf } from '../../drawing/picture/sketch.ts'
 import { TONES } from '../../drawing/picture/tones.ts'
 import { addTarget, areTight, arrowsOf, drawArrows, drawLines } from './arrows.ts'
 import { burstsOf, FEW_ARROWS, type TiedArrow } from './bursts.ts'
@@ -95,10 +95,14 @@ function labelLateArrows(
       if (!label || !ray) continue
       const places = placesAlong([ray.line[0], ray.tip], label, LABEL_HEIGHT - 5)
       const others = arrows.flatMap((each) => each.rays).filter((each) => each !== ray)
-      const isClear = (place: Box, y = centreOf(place)[1]): boolean =>
-        rows.every((row) => Math.abs(row.y - y) > LABEL_HEIGHT) &&
-        !others.some(({ line }) => crosses(line, y) && touches(place, line))
-      const box = sketch.firstFree([...places.filter((place) => isClear(place)), ...places])
+      const inGaps = places.filter((place) =>
+        rows.every(({ y }) => Math.abs(y - centreOf(place)[1]) > LABEL_HEIGHT),
+      )
+      const clear = inGaps.filter(
+        (place) =>
+          !others.some(({ line }) => crosses(line, centreOf(place)[1]) && touches(place, line)),
+      )
+      const box = sketch.firstFree([...clear, ...inGaps, ...places])
       if (box) layers.from(at, () => sketch.label(box, label, item.tone))
     }
 }

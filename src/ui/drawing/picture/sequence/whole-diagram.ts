@@ -1,6 +1,8 @@
 /** Draws a scenario's Diagram as its plan says: the lanes and messages that it keeps, in as many rows as they need. */
 
+import { fateOf } from '../../../../analysis/lesson/cable.ts'
 import { withDiscards } from '../../../../analysis/lesson/discards.ts'
+import { failedOperations } from '../../../../analysis/lesson/failed-operations.ts'
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
 import { forcedTimeouts } from '../../../../analysis/lesson/forced-timeouts.ts'
 import { withLateLabels } from '../../../../analysis/lesson/late-copies.ts'
@@ -62,7 +64,9 @@ const drawnModel = cached((plan: FigurePlan) =>
       ...itemsInView(model, plan).map((item) =>
         withLateLabels(plan, withDiscards(model.trace, item)),
       ),
-      ...forcedTimeouts(model).filter(({ at }) => model.trace.time(at) >= plan.fromNs),
+      ...[...forcedTimeouts(model), ...failedOperations(model)].filter(
+        ({ at }) => model.trace.time(at) >= plan.fromNs,
+      ),
       ...marks,
     ].sort(byRecord)
     const unfolded = new Intervals(among(all, ({ host }) => !plan.omittedHosts.includes(host)))
@@ -73,6 +77,22 @@ const drawnModel = cached((plan: FigurePlan) =>
         (model.cards.includes(lane) || isUsed(kept, lane, NONE)),
     )
     return { ...kept, lanes }
+  }),
+)
+
+/** Explains the signs that have no word beside them, if the figure has any. */
+export const keyOf = cached((plan: FigurePlan) =>
+  cached((model: LessonModel): string => {
+    const end = model.trace.firstAt(plan.endNs + 1)
+    const { all } = drawnModel(plan)(model).unfolded
+    const has = (test: (item: Item, arrival: Item['arrivals'][number]) => boolean): boolean =>
+      all.some((item) => item.arrivals.some((each) => each.at < end && test(item, each)))
+    const isCutOff = has((item, each) => fateOf(model, item, each) === 'cut off')
+    const waits = has((_, { taken }) => taken !== undefined)
+    return [
+      isCutOff ? ' Two bars end a message that is cut off.' : '',
+      waits ? ' From a small circle on, a message waits for its receiver.' : '',
+    ].join('')
   }),
 )
 
