@@ -205,13 +205,14 @@ export function protocolSystem(
   isBare = false,
 ): SimulatedSystem {
   const { seed } = inputs
-  const protocol = protocolOf(bound, sim.level === 'everything' && !isBare)
+  const isShown = sim.level === 'everything' && !isBare
+  const protocol = protocolOf(bound, isShown)
   const cluster = new Cluster(sim, protocol, seed)
   const verdicts = new Map<string, Verdict>()
   const checkers = checkersOf(protocol, verdicts)
   const entities = checkEntities(sim, run, checkers)
   sim.fingerprintFromHere()
-  const recorder = new Recorder(cluster, run, isBare ? [] : protocol.display.figures)
+  const recorder = new Recorder(cluster, run, isShown ? protocol.display.figures : [])
   const faults = new Faults(cluster)
   cluster.listener = faults.listener = recorder
   const report = reportFailures(cluster, recorder, verdicts)
