@@ -235,7 +235,7 @@ export class Emissions {
     emission.because = because
     emission.span = span
     emission.index = index
-    for (const fold of folds) fold(emission)
+    for (let i = 0; i < folds.length; i++) (folds[i] as Fold)(emission)
   }
 
   /** Registers a fold over the emissions of some kinds; folds run at every level and change nothing. */

@@ -83,16 +83,15 @@ export function message(code: number, value = 0, text = '', grant: Grant | null 
 }
 
 /** Writes a message's 32 bytes. Non-ASCII characters become question marks. */
-export function encodeMessage(from: Message, into: Uint8Array, at: number): void {
-  const view = new DataView(into.buffer, into.byteOffset, into.byteLength)
+export function encodeMessage(from: Message, view: DataView, at: number): void {
   view.setUint32(at, from.code)
   view.setInt32(at + 4, from.value)
   for (let i = 0; i < TEXT_BYTES; i++) {
     const unit = i < from.text.length ? from.text.charCodeAt(i) : 0
-    into[at + 8 + i] = unit < 128 ? unit : 63
+    view.setUint8(at + 8 + i, unit < 128 ? unit : 63)
   }
   if (!from.grant) return
-  into[at] = RIGHTS[from.grant.rights]
+  view.setUint8(at, RIGHTS[from.grant.rights])
   view.setUint32(at + MESSAGE_BYTES - GRANT_BYTES, from.grant.start)
   view.setUint32(at + MESSAGE_BYTES - GRANT_BYTES + 4, from.grant.length)
 }

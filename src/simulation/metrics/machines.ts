@@ -67,11 +67,17 @@ export const frameMicros: Measure = (context) => {
   return () => (frames === 0 ? null : total / frames / NS_PER_US)
 }
 
-interface Transmission {
+/** V8 makes a literal slowly once its times have outgrown the small integers, but not an instance. */
+class Transmission {
   readonly attempt: EntityId
   readonly begin: number
-  end: number
-  tangled: boolean
+  end = Number.POSITIVE_INFINITY
+  tangled = false
+
+  constructor(attempt: EntityId, begin: number) {
+    this.attempt = attempt
+    this.begin = begin
+  }
 }
 
 /** Transmissions that ended by then cannot overlap a current one. */
@@ -85,9 +91,7 @@ function forgetUntil(time: number, recent: Transmission[]): void {
 export const collisions: Measure = (context) => {
   let count = 0
   const recent: Transmission[] = []
-  context.on('transmitOpen', ({ time, entity }) => {
-    recent.push({ attempt: entity, begin: time, end: Number.POSITIVE_INFINITY, tangled: false })
-  })
+  context.on('transmitOpen', ({ time, entity }) => recent.push(new Transmission(entity, time)))
   context.on('transmitClose', ({ time, entity }) => {
     let oldest = time
     for (const each of recent) {

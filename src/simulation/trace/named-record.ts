@@ -135,10 +135,17 @@ export class RecordView implements TraceRecord {
 }
 
 const FIELD_NAMES = [...NUMBERS.values()].flatMap((kind) => fieldsOf(kind).map(({ name }) => name))
-for (const name of new Set(FIELD_NAMES))
+for (const name of new Set(FIELD_NAMES)) {
+  // Most names are only ever read from one kind.
+  let kind = -1
+  let field: NamedField | undefined
   Object.defineProperty(RecordView.prototype, name, {
     get(this: RecordView): unknown {
-      const field = fieldNamed(this.kind, name)
+      if (this.kind !== kind) {
+        kind = this.kind
+        field = fieldNamed(kind, name)
+      }
       return field && fieldValue(field, this.a, this.b, this.strings)
     },
   })
+}

@@ -11,7 +11,7 @@ import { EntityType } from '../../trace/entities.ts'
 import { DamageReason, Kind, LossReason } from '../../trace/kinds.ts'
 import { partitionPlace } from '../../trace/partition-place.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../trace/record.ts'
-import { Channel, type ChannelOptions } from '../network/channel.ts'
+import { Channel, type ChannelOptions, Reception } from '../network/channel.ts'
 import type { DeviceOptions, DeviceOwner, Listener, NetDevice } from '../network/net-device.ts'
 import { type CableTimes, timesOf } from './cable-times.ts'
 import type { Frame } from './frame.ts'
@@ -27,7 +27,7 @@ import { type Arrival, arrivalAt, type Line, type Partition, travelNs, type Wave
  */
 const ROUNDING_NS = 1
 
-interface Reception {
+interface Passing {
   readonly wave: Wave
   readonly station: NetDevice
 }
@@ -207,19 +207,19 @@ export class Cable extends Channel {
   }
 
   // Reception ---------------------------------------------------------------------------------------
-  private readonly notArrived = ({ wave, station }: Reception): void => {
+  private readonly notArrived = ({ wave, station }: Passing): void => {
     this.lose(wave, station, LossReason.cut)
   }
 
-  private readonly receive = (reception: Reception): void => {
-    const { wave, station } = reception
+  private readonly receive = (passing: Passing): void => {
+    const { wave, station } = passing
     const arrival = this.arrival(wave, station, this.scratch)
-    if (arrival.front === Number.POSITIVE_INFINITY) return this.notArrived(reception)
+    if (arrival.front === Number.POSITIVE_INFINITY) return this.notArrived(passing)
     if (!station.on || station.onSince > arrival.front)
       return this.lose(wave, station, LossReason.powerOff)
     const damage = this.damageAt(wave, station, arrival)
     if (damage) return this.damage(wave, station, damage.reason, damage.because)
-    this.deliver({ transmission: wave, station, front: arrival.front, tail: arrival.tail })
+    this.deliver(new Reception(wave, station, arrival.front, arrival.tail))
   }
 
   /** Returns what damages a frame at this tap, if anything: an overlapping wave, or truncation by a partition. */

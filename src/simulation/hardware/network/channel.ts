@@ -23,13 +23,28 @@ export interface ChannelOptions {
   readonly payloadMaxBytes?: number
 }
 
-export interface Reception {
+export class Reception {
   readonly transmission: Transmission
   readonly station: NetDevice
   /** When the first and last bit reached the station. */
   readonly front: number
   readonly tail: number
-  readonly delayedBy?: RecordIndex
+  readonly delayedBy: RecordIndex | undefined
+
+  /** V8 makes a literal slowly once its times have outgrown the small integers, but not an instance. */
+  constructor(
+    transmission: Transmission,
+    station: NetDevice,
+    front: number,
+    tail: number,
+    delayedBy?: RecordIndex,
+  ) {
+    this.transmission = transmission
+    this.station = station
+    this.front = front
+    this.tail = tail
+    this.delayedBy = delayedBy
+  }
 }
 
 /** No frame passes between these machines and the others. Both sides still share the medium. */
@@ -148,7 +163,7 @@ export abstract class Channel {
         return this.damage(sent, station, DamageReason.corrupted, trap.record)
       if (trap.action === 'delay' || trap.action === 'hold') {
         trap.releaseNs ??= this.sim.now + trap.delayNs
-        late = { ...reception, delayedBy: trap.record }
+        late = new Reception(sent, station, reception.front, reception.tail, trap.record)
         lateNs +=
           trap.action === 'delay' ? trap.delayNs : Math.max(0, trap.releaseNs - this.sim.now)
         continue

@@ -6,7 +6,7 @@ import { partitionPlace } from '../../trace/partition-place.ts'
 import { NONE, type RecordIndex } from '../../trace/record.ts'
 import type { Frame } from '../ethernet/frame.ts'
 import type { Transmission } from '../ethernet/wave.ts'
-import { Channel, type Reception } from './channel.ts'
+import { Channel, Reception } from './channel.ts'
 import { NetDevice } from './net-device.ts'
 
 export abstract class CollisionFreeChannel extends Channel {
@@ -54,12 +54,8 @@ export abstract class CollisionFreeChannel extends Channel {
       if (station === sender) continue
       const delay = this.delayNs(sender, station)
       transmission.pending++
-      sim.after(delay, this.receive, {
-        transmission,
-        station,
-        front: begin + delay,
-        tail: sim.now + delay,
-      })
+      const reception = new Reception(transmission, station, begin + delay, sim.now + delay)
+      sim.after(delay, this.receive, reception)
     }
     if (transmission.pending === 0) this.tally(transmission)
   }

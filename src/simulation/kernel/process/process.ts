@@ -272,7 +272,7 @@ export class Process {
 interface Variable {
   readonly entity: EntityId
   /** The numeric or the text field, whichever was set last. */
-  readonly field: number
+  field: number
   /** The last value of each field. */
-  readonly values: Readonly<Record<number, number>>
+  readonly values: Map<number, number>
 }

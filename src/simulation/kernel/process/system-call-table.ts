@@ -180,15 +180,14 @@ function show(kernel: Kernel, process: Process, call: ShowCall['args']): Outcome
   const value = fits ? Number(call.value) : sim.string(String(call.value))
   const was = process.variables.get(call.variable)
   const entity = was?.entity ?? sim.entity(EntityType.variable, process.entity, call.variable)
-  const before = was?.values[field] ?? value
+  const before = was?.values.get(field) ?? value
   // Switching from text back to the previous number changes the variable but no field, so it needs its own record.
   if (before === value && was?.field !== field) sim.begin(entity, field, value)
   else sim.change(entity, field, before, value)
-  process.variables.set(call.variable, {
-    entity,
-    field,
-    values: { ...was?.values, [field]: value },
-  })
+  const variable = was ?? { entity, field, values: new Map() }
+  variable.field = field
+  variable.values.set(field, value)
+  process.variables.set(call.variable, variable)
   return { result: undefined }
 }
 

@@ -100,7 +100,10 @@ export const NO_DATA = new Uint8Array(0)
 /** The size of the `bitmap` bitmap: a 32-byte message less an address and a length. */
 export const BITMAP_BYTES = 24
 
-/** Encodes a packet as it appears on the wire, for the inspector. Only recorded runs call this. */
+/** A buffer for each frame would cost more than all of its encoding. */
+let scratch = new DataView(new ArrayBuffer(0))
+
+/** Encodes a packet as it appears on the wire, for the inspector. Only recorded runs call this. The next call overwrites the result. */
 export function encodeFrame(
   packet: Packet,
   to: number,
@@ -111,9 +114,11 @@ export function encodeFrame(
   const preamble = Math.ceil(preset.preambleBits / 8)
   const head = preamble + 2 * preset.addressBytes + preset.typeBytes
   const padded = Math.max(payloadBytes, preset.payloadMinBytes)
-  const bytes = new Uint8Array(head + padded + preset.checkBytes)
-  const view = new DataView(bytes.buffer)
-  bytes.fill(0xaa, 0, preamble)
+  const length = head + padded + preset.checkBytes
+  if (length > scratch.byteLength) scratch = new DataView(new ArrayBuffer(length))
+  const view = scratch
+  const bytes = new Uint8Array(view.buffer, 0, length).fill(0)
+  for (let i = 0; i < preamble; i++) bytes[i] = 0xaa
   bytes[preamble - 1] = preset.preambleBits === 64 ? 0xab : 0x80
   putAddress(bytes, preamble, to, preset.addressBytes)
   putAddress(bytes, preamble + preset.addressBytes, from, preset.addressBytes)
@@ -127,7 +132,7 @@ export function encodeFrame(
   view.setUint32(head + 12, packet.to)
   view.setUint32(head + 16, packet.argument)
   view.setUint16(head + 20, packet.boundTo)
-  if (packet.message) encodeMessage(packet.message, bytes, head + HEADER_BYTES)
+  if (packet.message) encodeMessage(packet.message, view, head + HEADER_BYTES)
   if (packet.carried) encodeCarried(packet, packet.carried, bytes, head, payloadBytes)
   if (packet.part) encodePart(packet.part, packet.argument, view, head + HEADER_BYTES)
   putCheck(bytes, preamble, head + padded, preset.checkBytes)
@@ -161,7 +166,7 @@ function encodeCarried(
   head: number,
   payloadBytes: number,
 ): void {
-  const view = new DataView(bytes.buffer)
+  const view = scratch
   view.setUint16(head + 22, carried.move)
   view.setUint32(head + 24, carried.offset)
   view.setUint32(head + 28, carried.total)

@@ -150,10 +150,11 @@ function spelledPacket(kernel: Kernel, packet: Packet): Packet {
 }
 
 const scratch = new Uint8Array(MESSAGE_BYTES)
+const scratchView = new DataView(scratch.buffer)
 
 /** Stores a message's 32 bytes in the trace and returns their index. */
 export function messageBytes(kernel: Kernel, message: Message): number {
   if (!kernel.sim.keepsBytes) return 0
-  encodeMessage(spelled(kernel, message), scratch, 0)
+  encodeMessage(spelled(kernel, message), scratchView, 0)
   return kernel.sim.bytes(message.grant ? Format.bareGranting : Format.bareMessage, scratch)
 }
