@@ -2,7 +2,9 @@
 export function cached<K extends object, T>(make: (key: K) => T): (key: K) => T {
   const known = new WeakMap<K, T>()
   return (key) => {
-    if (!known.has(key)) known.set(key, make(key))
+    const value = known.get(key)
+    if (value !== undefined || known.has(key)) return value as T
+    known.set(key, make(key))
     return known.get(key) as T
   }
 }

@@ -103,7 +103,9 @@ function resolve(
       )
     const via = item.via?.flatMap((where) => find(where) ?? []) ?? []
     const underWayTo = held[0] ? held : item.underWayTo?.flatMap((where) => find(where) ?? [])
-    return [{ ...item, node, arrivals, via, underWayTo, end, entity: run.trace.entity(item.at) }]
+    const entity = run.trace.entity(item.at)
+    // Items have many shapes, which a spread copies far more slowly.
+    return Object.assign({}, item, { node, arrivals, via, underWayTo, end, entity })
   })
 }
 

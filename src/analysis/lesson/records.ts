@@ -48,7 +48,19 @@ export function indexesBetween(
     const all = indexesOf(trace, type)
     return all.slice(countBelow(all, first), countBelow(all, last + 1))
   })
-  return ([] as RecordIndex[]).concat(...lists).sort((a, b) => a - b)
+  return lists.sort((a, b) => a.length - b.length).reduce(merge, [])
+}
+
+/** Both are in order. */
+function merge(one: RecordIndex[], other: RecordIndex[]): RecordIndex[] {
+  if (one.length === 0) return other
+  const all: RecordIndex[] = []
+  let i = 0
+  for (const index of other) {
+    while (i < one.length && (one[i] as RecordIndex) < index) all.push(one[i++] as RecordIndex)
+    all.push(index)
+  }
+  return all.concat(one.slice(i))
 }
 
 function readRecord(trace: Trace, index: RecordIndex): LessonRecord {
@@ -60,15 +72,6 @@ function readRecord(trace: Trace, index: RecordIndex): LessonRecord {
 /** Descriptions read the same records again and again, and so does every run that shares their chunk. */
 const readIn = cached((_: Columns) => new Map<RecordIndex, LessonRecord>())
 
-function recordAt(trace: Trace, index: RecordIndex): LessonRecord {
-  const read = readIn(trace.chunkAt(index))
-  const known = read.get(index)
-  if (known) return known
-  const record = readRecord(trace, index)
-  read.set(index, record)
-  return record
-}
-
 /** The records of these kinds, from `first` to `last`. */
 export function recordsOf<K extends RecordName>(
   trace: Trace,
@@ -76,8 +79,16 @@ export function recordsOf<K extends RecordName>(
   first = 0,
   last = trace.length,
 ): LessonRecord<K>[] {
-  const indexes = indexesBetween(trace, types, first, last)
-  return indexes.map((index) => recordAt(trace, index)) as unknown as LessonRecord<K>[]
+  let chunk: Columns | undefined
+  let read: Map<RecordIndex, LessonRecord>
+  return indexesBetween(trace, types, first, last).map((index) => {
+    if (trace.chunkAt(index) !== chunk) {
+      chunk = trace.chunkAt(index)
+      read = readIn(chunk)
+    }
+    if (!read.has(index)) read.set(index, readRecord(trace, index))
+    return read.get(index) as unknown as LessonRecord<K>
+  })
 }
 
 /**

@@ -53,14 +53,19 @@ export class KnownRecords {
     if (this.known.size > 0) this.list(first, count, kinds, about)
   }
 
-  /** Begins with what `earlier` knows of its first records and entities. */
-  beginWith(earlier: KnownRecords, records: number, entities: number): void {
+  /** Begins with what `earlier` knows of its first records and entities. `later` has the entities of its other chunks. */
+  beginWith(
+    earlier: KnownRecords,
+    records: number,
+    entities: number,
+    later: readonly Uint32Array[],
+  ): void {
     this.before.appendFrom(earlier.before, records)
-    for (let entity = 0; entity < entities; entity++) {
-      let at = earlier.last.at(entity) as number
-      while (at !== NONE && at >= records) at = earlier.before.at(at) as number
-      this.last.push(at)
-    }
+    this.last.appendFrom(earlier.last, entities)
+    let at = earlier.before.length
+    for (const about of later.toReversed())
+      for (let i = about.length - 1; i >= 0; i--)
+        this.last.set(about[i] as number, earlier.before.at(--at) as number)
   }
 
   private chain(first: RecordIndex, count: number, about: Uint32Array): void {

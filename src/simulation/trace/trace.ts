@@ -34,7 +34,7 @@ import {
 } from './record.ts'
 import { rowsWith } from './rows.ts'
 
-const isClose = (kind: number): boolean => kind < CHANGE && kindInfo(kind)?.role === 'close'
+const IS_CLOSE = Array.from({ length: CHANGE + 256 }, (_, kind) => kindInfo(kind)?.role === 'close')
 
 export class Trace {
   length = 0
@@ -85,17 +85,23 @@ export class Trace {
 
   /** The spans that `earlier` closes after the shared records are open again. */
   private copyIndex(earlier: Trace): void {
-    this.known.beginWith(earlier.known, this.length, this.entities.count)
+    const later = earlier.chunks.slice(this.chunks.length)
+    const about = later.map(({ entity }) => entity)
+    this.known.beginWith(earlier.known, this.length, this.entities.count, about)
     this.kinds.beginWith(earlier.kinds, this.chunks.length)
     this.closes.appendFrom(earlier.closes, this.length)
-    for (let i = this.length; i < earlier.length; i++)
-      if (isClose(earlier.kind(i))) this.closes.set(earlier.span(i), NONE)
+    for (const columns of later) this.reopen(columns)
+  }
+
+  private reopen({ kind, span }: Columns): void {
+    for (let i = 0; i < kind.length; i++)
+      if (IS_CLOSE[kind[i] as number]) this.closes.set(span[i] as number, NONE)
   }
 
   /** A loop over a chunk has a function to itself: what stood round it would be compiled with it, again and again. */
   private noteCloses(first: RecordIndex, count: number, columns: Columns): void {
     for (let i = 0; i < count; i++)
-      if (isClose(columns.kind[i] as number)) this.closes.set(columns.span[i] as number, first + i)
+      if (IS_CLOSE[columns.kind[i] as number]) this.closes.set(columns.span[i] as number, first + i)
   }
 
   // Columns -----------------------------------------------------------------------------------------

@@ -11,6 +11,7 @@ import type {
 } from '../../../analysis/api.ts'
 import { NONE } from '../../../analysis/api.ts'
 import { overWholeBar } from '../../../analysis/lesson/whole-bar.ts'
+import { whileServing } from './replica-chips.ts'
 import { transactionsOf } from './transactions.ts'
 
 export interface Activity {
@@ -151,7 +152,6 @@ export function activityFigure(
   lesson: Lesson,
   programs: readonly Activity[],
   servers: readonly string[],
-  stored: readonly LessonRecord<'replicaStored'>[],
 ): FigureSource {
   const { trace, setup } = lesson
   const timeOf = (index: RecordIndex): number =>
@@ -163,7 +163,7 @@ export function activityFigure(
     .filter(({ index }) => !work.some(({ from, to }) => from < index && index < to))
   const waits = waitsOf(lesson).filter(({ from, to }) => timeOf(to) - timeOf(from) > LONG_WAIT_NS)
   const layers = [transactions, [...programs, ...outagesOf(lesson)]]
-  const writes = writesOf(stored)
+  const writes = writesOf(lesson.records('replicaStored').filter(whileServing(lesson)))
   return (now) => {
     const from = now.past(starts, 1)[0]?.time ?? 0
     const isVisible = (each: Activity): boolean => each.from < now.prefix && timeOf(each.to) > from

@@ -33,6 +33,7 @@ import { describeSummary } from './summary.ts'
 import { describeTracks } from './tracks.ts'
 import { isInDoubtAbout, packetTopics } from './transactions.ts'
 import { sessionValues } from './values.ts'
+import { whenShown } from './when-shown.ts'
 import { baseName, commandOf, commandTopic, shortLabel } from './work.ts'
 
 /** Longer text would widen every tile, and rearrange the picture in the middle of a session. */
@@ -147,8 +148,9 @@ function describePrograms(lesson: Lesson): Activity[] {
   const crashes = lesson.records('crash')
   for (const { from, to, process, host, label, ending } of all) {
     const topic = commandTopic(commandOf(lesson.trace, process, from))
-    lesson.chip(from, to, process, chipLabel(label), { tone: 'group' })
-    lesson.span(from, to, host, chipLabel(label), programStyle(lesson, process, from, label))
+    const short = chipLabel(label)
+    lesson.chip(from, to, process, short, { tone: 'group' })
+    lesson.span(from, to, host, short, programStyle(lesson, process, from, label))
     lesson.topic(from, topic)
     // A crash is drawn already, and nobody killed the programs that end with it.
     if (
@@ -339,8 +341,7 @@ export function* describeLesson(lesson: Lesson): Generator<void, void> {
   describeTracks(lesson)
   yield
   const talking = describeOwners(lesson)
-  const replicas = replicaFigure(lesson, servers)
-  const written = lesson.records('replicaStored').filter(whileServing(lesson))
+  const replicas = whenShown(() => replicaFigure(lesson, servers))
   const states: ReplicaState[] = []
   if (isLarge(lesson)) {
     describeSummary(lesson)
@@ -367,10 +368,11 @@ export function* describeLesson(lesson: Lesson): Generator<void, void> {
     describeCommandWork(lesson, work)
     describeGroupWork(lesson, work)
   })
-  const activity = activityFigure(lesson, programs, servers, written)
+  const activity = whenShown(() => activityFigure(lesson, programs, servers))
+  const commands = whenShown(() => commandTable(lesson))
   lesson.figure('replicas', replicas)
   lesson.figure('activity', activity)
-  lesson.figure('commands', commandTable(lesson))
+  lesson.figure('commands', commands)
   if (isLarge(lesson)) lesson.figure('disks', diskFigure(lesson, replicas))
   for (const record of lesson.records('commandBegun', 'textShown'))
     lesson.event(

@@ -56,7 +56,7 @@ export function whileServing(lesson: Lesson): (record: LessonRecord) => boolean 
  * Replaying the log after a reboot changes nothing on the disk, so it is left out. But a server that crashed at 0 ms
  * installs the initial files only when it reboots.
  */
-export function newVersionsOf(lesson: Lesson): LessonRecord<'replicaStored'>[] {
+export const newVersionsOf = cached((lesson: Lesson): readonly LessonRecord<'replicaStored'>[] => {
   const isServing = whileServing(lesson)
   const newest = new Map<string, number>()
   return lesson.records('replicaStored').filter((record) => {
@@ -65,7 +65,7 @@ export function newVersionsOf(lesson: Lesson): LessonRecord<'replicaStored'>[] {
     if (isNew) newest.set(key, version)
     return isNew
   })
-}
+})
 
 /** Returns a function that tells whether a server lacks a file's newest version at a record. One that is in doubt is about to store it. */
 export const replicasDiffer = cached((lesson: Lesson) => {

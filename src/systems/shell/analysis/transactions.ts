@@ -196,14 +196,14 @@ const read = cached((trace: Trace) => {
         ? path
         : baseName(path)
     Object.assign(transaction, { writes: paths.map(nameOf), deletes: deletes.map(nameOf) })
+    if (transaction.outcome === 'committed') continue
     const [first] = transaction.reads
       .flatMap(
         ({ path, version }) =>
           stored.get(path)?.find((each) => Math.abs(each.version) > version) ?? [],
       )
       .sort((a, b) => a.index - b.index)
-    if (first && first.index < transaction.to && transaction.outcome !== 'committed')
-      transaction.stale = first
+    if (first && first.index < transaction.to) transaction.stale = first
   }
   return reader
 })
@@ -237,17 +237,28 @@ export function attemptNameAt(
   return id ? attemptName(trace, id) : name
 }
 
+const isUndecided = (
+  vote: LessonRecord<'voted'>,
+  decisions: Transaction['decisions'],
+  prefix: number,
+): boolean =>
+  vote.index < prefix &&
+  vote.vote === 'yes' &&
+  !decisions.some(
+    ({ host, name, index }) => host === vote.host && name === vote.name && index < prefix,
+  )
+
 /** The servers that have voted YES and do not know the decision, after `prefix` records. */
 export const inDoubt = ({ votes, decisions }: Transaction, prefix: number): string[] =>
-  votes
-    .filter(({ vote, index }) => vote === 'yes' && index < prefix)
-    .filter(
-      (vote) =>
-        !decisions.some(
-          ({ host, name, index }) => host === vote.host && name === vote.name && index < prefix,
-        ),
-    )
-    .map(({ host }) => host)
+  votes.filter((vote) => isUndecided(vote, decisions, prefix)).map(({ host }) => host)
+
+/** By the path that they change. */
+const writersOf = cached((trace: Trace) => {
+  const writers = new Map<string, Transaction[]>()
+  for (const each of transactionsOf(trace))
+    for (const path of each.paths) pushTo(writers, path, each)
+  return writers
+})
 
 /** Such a server has the file's next version in its log, so its older copy does not count as stale. */
 export const isInDoubtAbout = (
@@ -256,8 +267,8 @@ export const isInDoubtAbout = (
   path: string,
   prefix: number,
 ): boolean =>
-  transactionsOf(trace).some(
-    (each) => each.paths.includes(path) && inDoubt(each, prefix).includes(server),
+  (writersOf(trace).get(path) ?? []).some(({ votes, decisions }) =>
+    votes.some((vote) => vote.host === server && isUndecided(vote, decisions, prefix)),
   )
 
 const allStops = cached((trace: Trace) => recordsOf(trace, ['inquiriesStopped']))
