@@ -1,47 +1,49 @@
 /**
- * The processor time of a V exchange with the standard checks, against the last release. Both simulators are loaded
- * into one process, and take turns.
+ * The processor time of a V exchange with the standard checks, and of a recorded run of Raft with its model, against the
+ * last release. Both simulators are loaded into one process, and take turns. `SCENARIOS` chooses other lessons.
  */
-import { rmSync } from 'node:fs'
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import type { RecordingLevel } from '../src/simulation/trace/record.ts'
-import type * as Runs from '../src/testing/runs/trial.ts'
-import { checkout, RELEASE } from './released-site.ts'
-import { cpuTime, limitedRatio, median } from './statistics.ts'
+import { RELEASE } from './released-site.ts'
+import { inTurns, type Simulator, simulators } from './simulators.ts'
+import { cpuMs, cpuTime, detail, releaseRatio } from './statistics.ts'
 
 const EXCHANGES = 5000
-const WARM_UP_ROUNDS = 3
-const ROUNDS = 31
-const RATIO_MAX = 1.05
+const ROUNDS = { warmUp: 3, counted: 31 }
 
-async function simulatorOf(source: 'release' | 'working tree'): Promise<typeof Runs> {
-  const cwd = checkout(source)
-  try {
-    const { bundle } = await import(pathToFileURL(join(cwd, 'scripts/lib/project.mjs')).href)
-    const path = await bundle('src/testing/runs/trial.ts', ['src'], [], { hasSourceMap: false })
-    return await import(pathToFileURL(path).href)
-  } finally {
-    rmSync(cwd, { recursive: true })
-  }
-}
-
-function costOf({ exchange, recordRun }: typeof Runs, level: RecordingLevel): number {
+function exchangesMs({ exchange, recordRun }: Simulator, level: RecordingLevel): number {
   const document = exchange(EXCHANGES)
   return cpuTime(() => void recordRun(document, {}, level, { checks: true }))
 }
 
+function lessonMs(simulator: Simulator, id: string): Promise<number> {
+  const { defaultInputs, libraryDocument, loadLessonModel, recordRun, runViewOf, trialOf } =
+    simulator
+  const document = libraryDocument(id)
+  return cpuMs(() =>
+    loadLessonModel(runViewOf(defaultInputs(document), document, trialOf(recordRun(document)))),
+  )
+}
+
 export default async function bench(): Promise<void> {
-  const [released, today] = [await simulatorOf('release'), await simulatorOf('working tree')]
-  const levels = { recorded: 'everything', 'not recorded': 'nothing' } as const
-  for (const [name, level] of Object.entries(levels)) {
-    // The second run of a pair collects some of the first one's garbage, so the order alternates.
-    const ratios = Array.from({ length: WARM_UP_ROUNDS + ROUNDS }, (_, round) => {
-      const order = round % 2 === 0 ? [released, today] : [today, released]
-      const costs = new Map(order.map((simulator) => [simulator, costOf(simulator, level)]))
-      return (costs.get(today) as number) / (costs.get(released) as number)
+  const { released, today } = await simulators()
+  async function compare(
+    name: string,
+    limit: number,
+    costOf: (simulator: Simulator) => number | Promise<number>,
+  ): Promise<void> {
+    const ms = await inTurns(ROUNDS, {
+      released: () => costOf(released),
+      today: () => costOf(today),
     })
-    const ratio = median(ratios.slice(WARM_UP_ROUNDS))
-    limitedRatio(`A V exchange, ${name}, against ${RELEASE.version}`, ratio, RATIO_MAX)
+    detail(name, `${ms.today.toFixed(0)} ms (${RELEASE.version}: ${ms.released.toFixed(0)} ms)`)
+    releaseRatio(`${name}, against ${RELEASE.version}`, ms.ratio, limit)
   }
+  for (const id of process.env.SCENARIOS?.split(',') ?? ['raft-log'])
+    await compare(`A recorded run of ${id} with its model`, 0.5, (each) => lessonMs(each, id))
+  await compare(`${EXCHANGES} V exchanges, recorded`, 0.7, (each) =>
+    exchangesMs(each, 'everything'),
+  )
+  await compare(`${EXCHANGES} V exchanges, not recorded`, 1.05, (each) =>
+    exchangesMs(each, 'nothing'),
+  )
 }

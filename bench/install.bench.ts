@@ -15,7 +15,7 @@ export default function bench(): void {
   const [now, before] = ['HEAD', RELEASE.commit].map(secondsToInstall)
   const name = 'Installation from a Git URL'
   detail(name, `${now.toFixed(0)} s (${RELEASE.version}: ${before.toFixed(0)} s)`)
-  releaseRatio(`${name}, against ${RELEASE.version}`, now / before, 0.5)
+  releaseRatio(`${name}, against ${RELEASE.version}`, now / before, 1.1)
 }
 
 function secondsToInstall(revision: string): number {

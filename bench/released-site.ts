@@ -28,11 +28,17 @@ export function checkout(source: 'release' | 'working tree'): string {
 }
 
 /** A folder that the release builds when Node gets these arguments. It is built once. */
-function builtByRelease(name: string, folder: string, args: readonly string[]): string {
+export function builtByRelease(
+  name: string,
+  folder: string,
+  args: readonly string[],
+  prepare?: (cwd: string) => void,
+): string {
   const kept = resolve(`node_modules/.cache/one-machine/${name}-${RELEASE.commit}`)
   if (existsSync(kept)) return kept
   const cwd = checkout('release')
   try {
+    prepare?.(cwd)
     // No comparison of built sites needs their thumbnails.
     const env = { ...process.env, ONE_MACHINE_THUMBNAILS: 'off' }
     execFileSync(process.execPath, args, { cwd, env })

@@ -1,0 +1,13 @@
+/** What the comparisons in Node call. simulators.ts bundles this file with the working tree, and with the release. */
+export { sessionPaceOf } from '../src/analysis/sandbox/session-pace.ts'
+export { atOnce } from '../src/base/parts.ts'
+export { defaultInputs } from '../src/scenario/document/default-inputs.ts'
+export { libraryDocument } from '../src/scenario/registry/catalogue.ts'
+export { WHOLE } from '../src/scenario/registry/simulation.ts'
+export { TrailingRun } from '../src/scenario/runner/trailing-run.ts'
+export { Trace } from '../src/simulation/trace/trace.ts'
+export { exchange, recordRun, trialOf } from '../src/testing/runs/trial.ts'
+export { at, typed } from '../src/testing/shell/session.ts'
+export { loadLessonModel } from '../src/ui/drawing/picture/load-model.ts'
+export { AHEAD_NS, BEHIND_NS, SECONDS_BEHIND } from '../src/ui/store/runs/other-users-window.ts'
+export { runViewOf } from '../src/ui/store/runs/run-view.ts'
