@@ -81,6 +81,8 @@ export class Drawing {
   private readonly run: EntityId
   /** What was last reported, by host or by figure. */
   private readonly last = new Map<EntityId | string, string>()
+  /** The nodes whose cards and rows on the stage have read only their own variables, and not the time, for example. */
+  private readonly lasting = new Map<Machine, { rows: string | undefined; steps: number }>()
   private readonly styles = new Map<string, ArrowStyle>()
   private readonly validated = new LruCache<string, { title: string; text: string }>(VALIDATED_MAX)
   private readonly figures: readonly WatchedFigure[]
@@ -119,7 +121,25 @@ export class Drawing {
     sim.cause = cause
   }
 
-  drawCard(machine: Machine, host: EntityId): void {
+  /** Draws a node's card, and gives its rows on the stage. */
+  drawNode(machine: Machine, host: EntityId, hasChanged: boolean): string | undefined {
+    const { cluster, display } = this
+    const known = hasChanged ? undefined : this.lasting.get(machine)
+    if (known) {
+      // As with a figure, a skipped evaluation is charged too.
+      display.steps += known.steps
+      return known.rows
+    }
+    const { steps } = display
+    cluster.read = 0
+    const rows = cluster.sim.work ? this.stageRowsOf(machine) : undefined
+    this.drawCard(machine, host)
+    if (cluster.read === 0) this.lasting.set(machine, { rows, steps: display.steps - steps })
+    else this.lasting.delete(machine)
+    return rows
+  }
+
+  private drawCard(machine: Machine, host: EntityId): void {
     const { id, state } = machine
     const variables = [...state.fields.keys()].filter((name) => name !== 'id' && name !== 'index')
     const rows = this.display.cards.get(id.kind) ?? variables.map((name) => [name, name] as const)
@@ -127,7 +147,7 @@ export class Drawing {
     this.report(host, Kind.cardDrawn, host, this.textOfRows(machine, rows, plain))
   }
 
-  stageRowsOf(machine: Machine): string | undefined {
+  private stageRowsOf(machine: Machine): string | undefined {
     const rows = this.display.stageRows.get(machine.id.kind)
     return rows && this.textOfRows(machine, rows, brief)
   }

@@ -29,12 +29,6 @@ const VALUE_MAX = 400
 /** For the table of variables and the console, which are no part of the fingerprint. */
 const SHOWN_MAX = 2000
 
-/** A node's rows on the stage, and the steps that they and its card have taken. */
-interface Shown {
-  readonly rows: string | undefined
-  readonly steps: number
-}
-
 export interface RecordedHost {
   readonly entity: EntityId
   readonly processor: EntityId
@@ -44,8 +38,8 @@ export interface RecordedHost {
   readonly values: Map<string, string>
   /** The same after its first boot. */
   initial?: ReadonlyMap<string, string>
-  /** Null if its texts or its card have read more than its variables, such as the time. */
-  shown: Shown | null
+  /** The texts of its variables have read nothing else, such as the time. */
+  hasLastingTexts: boolean
   readonly pending: Map<Timer, TimerSpan>
   incarnation: number
   /** Its last crash or reboot. */
@@ -90,7 +84,7 @@ export class Recorder implements Listener {
         interface: sim.entity(EntityType.interface, entity, 'interface'),
         variables: new Map(),
         values: new Map(),
-        shown: null,
+        hasLastingTexts: false,
         pending: new Map(),
         incarnation: 0,
         power: NONE,
@@ -183,12 +177,14 @@ export class Recorder implements Listener {
 
   handlerEnds(machine: Machine): void {
     const host = this.hostOf(machine.id)
+    this.stopNoting()
     const last = this.sim.records
     const changes = new Map<string, RecordIndex>()
     const hasChanged = this.isBooting || machine.watchers.hasChanged
     // Most handlers, such as a heartbeat's, leave the variables as they were.
-    const { rows } =
-      host.shown && !hasChanged ? this.showAgain(host, host.shown) : this.show(machine, changes)
+    if (hasChanged || !host.hasLastingTexts) this.recordVariables(machine, changes)
+    else this.reportLines(host.entity, '{}')
+    const rows = this.drawing?.drawNode(machine, host.entity, hasChanged)
     this.noteTimers(machine)
     if (rows) this.stageStates.push({ at: this.handler, machine: machine.id.name, rows })
     if (this.isBooting) this.drawing?.drawFigures()
@@ -197,11 +193,9 @@ export class Recorder implements Listener {
     this.remarks?.handlerEnds(hasChanged)
   }
 
-  /** Records a node's variables and its card. `changes` gets the record of each variable that looks different. */
-  private show(machine: Machine, changes: Map<string, RecordIndex>): Shown {
-    const { cluster, drawing } = this
-    const { display } = cluster.protocol
-    const { steps } = display
+  /** `changes` gets the record of each variable that looks different. */
+  private recordVariables(machine: Machine, changes: Map<string, RecordIndex>): void {
+    const { cluster } = this
     const host = this.hostOf(machine.id)
     cluster.read = 0
     for (const [name, text] of this.reportHandler(machine)) {
@@ -209,19 +203,7 @@ export class Recorder implements Listener {
       if (change !== NONE) changes.set(name, change)
     }
     host.initial ??= new Map(host.values)
-    const rows = this.sim.work ? drawing?.stageRowsOf(machine) : undefined
-    drawing?.drawCard(machine, host.entity)
-    const shown = { rows, steps: display.steps - steps }
-    host.shown = cluster.read === 0 ? shown : null
-    return shown
-  }
-
-  private showAgain({ entity }: RecordedHost, shown: Shown): Shown {
-    this.stopNoting()
-    this.reportLines(entity, '{}')
-    // As with a figure, the records must not depend on what is skipped.
-    this.cluster.protocol.display.steps += shown.steps
-    return shown
+    host.hasLastingTexts = cluster.read === 0
   }
 
   private stopNoting(): void {
@@ -239,7 +221,6 @@ export class Recorder implements Listener {
   /** Reports the lines that a handler executed and the values that it changed, and gives the text of each variable. */
   private reportHandler({ id, state }: Machine): [name: string, text: string][] {
     const { entity, values } = this.hostOf(id)
-    this.stopNoting()
     const variables = [...state.fields].filter(([name]) => name !== 'id' && name !== 'index')
     const texts = variables.map(([name, value]): [string, string] => [name, textOf(value)])
     if (!this.drawing) return texts
@@ -355,7 +336,10 @@ export class Recorder implements Listener {
   failed({ line, message, where }: ProtocolError): void {
     const node = this.cluster.protocol.nodes.find(({ name }) => name === where)
     const entity = node ? this.hostOf(node).entity : this.run
-    if (node) this.reportHandler(this.cluster.machines[node.place] as Machine)
+    if (node) {
+      this.stopNoting()
+      this.reportHandler(this.cluster.machines[node.place] as Machine)
+    }
     this.sim.record('protocolFailed', entity, { line, error: message })
   }
 

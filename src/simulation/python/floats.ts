@@ -29,6 +29,8 @@ export const isNegative = (x: number): boolean => x < 0 || Object.is(x, -0)
 
 export function roundTo(x: number, digits: number): number {
   if (!Number.isFinite(x) || digits > 400) return x
+  // Only a tie needs exact arithmetic.
+  if (digits === 0 && Math.abs(x % 1) !== 0.5) return Math.round(x)
   const bounded = Math.max(digits, -400)
   const magnitude = Number(`${scaleAndRound(x, bounded)}e${-bounded}`)
   if (magnitude === Number.POSITIVE_INFINITY)
