@@ -11,6 +11,8 @@ import { detail, limitedRatio, median } from './statistics.ts'
 
 const ROUNDS = Number(process.env.ONE_MACHINE_ROUNDS ?? 5)
 const RATIO_MAX = 1.05
+/** Since 1.10.0, a protocol's map also tries the crashes between sends. */
+const MAP_RATIO_MAX = 1.3
 
 interface Task {
   readonly name: string
@@ -18,6 +20,7 @@ interface Task {
   readonly button: string
   /** The text that says that all runs are done. */
   readonly done: RegExp
+  readonly ratioMax?: number
 }
 
 async function openPaxos(page: Page, site: string): Promise<void> {
@@ -36,7 +39,13 @@ const sweep = (scenario: string, rest: string): Task => ({
 
 const TASKS: readonly Task[] = [
   { name: 'Check', open: openPaxos, button: 'Check', done: /No violation in/ },
-  { name: 'A map', open: openPaxos, button: 'What if?', done: /^\d+ faults tried/ },
+  {
+    name: 'A crash map',
+    open: openPaxos,
+    button: 'What if?',
+    done: /^\d+ faults tried/,
+    ratioMax: MAP_RATIO_MAX,
+  },
   sweep('program-load', 'switch=lossPercent&values=0..10/1&metric=loadMs&seeds=50'),
   sweep(
     'lost-reply',
@@ -78,7 +87,11 @@ export default async function bench(): Promise<void> {
         before.push(await timeOf(browser, released, task))
       }
       detail(task.name, `${median(now).toFixed(0)} and ${median(before).toFixed(0)} ms`)
-      limitedRatio(`${task.name}, against ${base.name}`, median(now) / median(before), RATIO_MAX)
+      limitedRatio(
+        `${task.name}, against ${base.name}`,
+        median(now) / median(before),
+        task.ratioMax ?? RATIO_MAX,
+      )
     }
   })
 }

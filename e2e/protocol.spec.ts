@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
+import { HALF_SENT } from '../src/testing/fixtures/half-sent.ts'
 import { PHONE } from './lessons/phone.ts'
 import { expect, test } from './page.ts'
 import {
@@ -46,6 +47,25 @@ def nine():
     return states(Counter)[0].total == 9
 run_for(45)
 `
+
+test('each step marks its own code, and a renamed message does not pass for a repair', async ({
+  app,
+  page,
+}) => {
+  await openFile(app, HALF_SENT['a timer’s test'])
+  await button(page, 'Check').click()
+  const named = page.locator('.cm-named').last()
+  await steps(page).filter({ hasText: 'crashes between its sends' }).click()
+  await expect(named).toContainText('self.send(')
+  await expect(named).toBeInViewport()
+  await steps(page).filter({ hasText: 'O restarts' }).click()
+  await expect(page.locator('.cm-executed')).toHaveCount(0)
+  await steps(page).filter({ hasText: 'sends nothing' }).click()
+  await expect(named).toContainText('if not self.purged')
+  await replace(page, 'purge', 'evict')
+  await expect(panel(page)).toContainText('A fault of the last counterexample no longer strikes')
+})
+
 const DURABLE = 'durable = ["promised", "accepted"]'
 const FORGETFUL = 'durable = ["promised"]'
 

@@ -20,6 +20,7 @@ import { EntityType } from '../simulation/trace/entities.ts'
 import { Kind } from '../simulation/trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../simulation/trace/record.ts'
 import type { Intervention } from '../simulation/trace/run-inputs.ts'
+import { sendPointsOf } from './send-points.ts'
 
 export interface FaultPoint {
   readonly fault: Intervention
@@ -33,6 +34,10 @@ export interface FaultPoint {
   readonly from: RecordIndex
   readonly to: RecordIndex
   readonly message?: { readonly label: string; readonly receiver: string }
+  /** A crash between sends has only its instant. This is the first copy that it stops, such as `DATA to R2`. */
+  readonly unsent?: string
+  /** The restart that follows such a crash, on the map of restarts. */
+  readonly reboot?: Intervention
 }
 
 export interface Stretch {
@@ -302,7 +307,7 @@ export function faultPointsOf(
   round: Stretch,
   withoutCases?: WithoutCases,
 ): readonly FaultPoint[] {
-  return kind === 'lose'
-    ? lossesOf(model)
-    : machinePoints(model, kind, round, withoutCases).sort(byTime)
+  if (kind === 'lose') return lossesOf(model)
+  const betweenSends = withoutCases ? sendPointsOf(model, kind, round.toNs) : []
+  return [...betweenSends, ...machinePoints(model, kind, round, withoutCases)].sort(byTime)
 }

@@ -30,7 +30,7 @@ import { differs, fateSentence, type TimedOperation, takesOtherTime } from './op
 import { eventPoint, lossPoint, type Point } from './points.ts'
 import type { Account } from './result.ts'
 import { trialOfRequests, unservedRequest } from './script-requests.ts'
-import { asTitle, eventSentence, messageName, type Words } from './sentences.ts'
+import { asTitle, eventSentence, messageName, namesOf, type Words } from './sentences.ts'
 import { metricChanges } from './table.ts'
 
 const MOST_EVENTS = 3
@@ -128,11 +128,19 @@ function differenceIn(
   const absent = ceased.find((each) => !isStruck(each)) ?? ceased[0]
   const text = noFailureIn(run)
   if (absent) {
-    const hasCome = arrivals.some(
-      (each) => keyOf(each) === keyOf(absent) && messageName(each) === messageName(absent),
+    const hasCome = (missed: PictureEvent): boolean =>
+      arrivals.some(
+        (each) => keyOf(each) === keyOf(missed) && messageName(each) === messageName(missed),
+      )
+    const alike = ceased.filter(
+      (each) =>
+        each.item?.node === absent.item?.node &&
+        messageName(each) === messageName(absent) &&
+        hasCome(each) === hasCome(absent),
     )
-    const verb = hasCome ? 'no longer' : 'never'
-    const title = `${absent.node?.name} ${verb} receives ${messageName(absent)} from ${absent.item?.node.name}`
+    const names = namesOf(alike.map(({ node }) => node))
+    const verb = `${hasCome(absent) ? 'no longer' : 'never'} ${names === absent.node?.name ? 'receives' : 'receive'}`
+    const title = `${names} ${verb} ${messageName(absent)} from ${absent.item?.node.name}`
     return { title: asTitle(title), text, record: NONE }
   }
   const changed = arrivals.filter((each) => difference.noveltyOf(each) !== 'same')

@@ -78,8 +78,15 @@ function scenarioWords(chart: Chart, document: ScenarioDocument): string {
   return `the scenario “${document.title}”${changed && ` (${changed})`}`
 }
 
+/** A metric such as “committed” or “aborted” has no mean. */
+export function hasOnlyTexts(series: readonly Series[]): boolean {
+  const values = series.flatMap(({ points }) => points.flatMap((point) => point.values))
+  const types = new Set(values.map((value) => typeof value))
+  return types.has('string') && !types.has('number')
+}
+
 /** All that is needed to make the chart again. */
-function conditionWords(chart: Chart): string {
+function conditionWords(chart: Chart, series: readonly Series[]): string {
   const { documents, seeds } = chart
   return [
     `Simulated in ${joinWithAnd(documents.map((document) => scenarioWords(chart, document)))}.`,
@@ -87,7 +94,9 @@ function conditionWords(chart: Chart): string {
     ...faultSentences(chart),
     seeds.length === 1
       ? `Each result is one run, with seed ${seedWords(seeds)}.`
-      : `Each result is the mean over seeds ${seedWords(seeds)}, and an error bar shows their range.`,
+      : hasOnlyTexts(series)
+        ? `Each result counts the runs with seeds ${seedWords(seeds)}.`
+        : `Each result is the mean over seeds ${seedWords(seeds)}, and an error bar shows their range.`,
   ].join(' ')
 }
 
@@ -166,7 +175,7 @@ export function captionOf(chart: Chart, series: readonly Series[]): string[] {
     ...(key.length > 0 ? [key.join(' ')] : []),
     ...series.flatMap((each) => lineNotes(chart, each)),
     ...(isUnfinished ? ['Some values have not been simulated yet.'] : []),
-    conditionWords(chart),
+    conditionWords(chart, series),
     ...(sources.length > 0 ? [`Source: ${sources.join('; ')}.`] : []),
   ]
 }

@@ -12,7 +12,7 @@ import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import { type FaultMap, outcomeOf, runWith, tooLongOutcome, withWords } from './fault-map.ts'
 import { recordRun, withOmissions } from './recorded-run.ts'
-import type { FaultOutcome, MapJob } from './results/windows.ts'
+import { addedAt, type FaultOutcome, type MapJob } from './results/windows.ts'
 
 export function triesAsShown(
   map: FaultMap,
@@ -24,7 +24,7 @@ export function triesAsShown(
   const simulate = async (inputs: RunInputs): Promise<ExplainedRun> =>
     baselines.get(runKey(document, inputs)) ?? recordRun(document, inputs, RECORDED_EVENTS_MAX)
   const tryPoint = async (index: number): Promise<FaultOutcome> => {
-    const run = await runWith(map, (map.points[index] as FaultPoint).fault)
+    const run = await runWith(map, ...addedAt(map.points[index] as FaultPoint))
     const baseline = await simulate(given ?? sessionBaseline(run.inputs))
     baselines.set(runKey(document, baseline.inputs), baseline)
     const isSame = baseline === map.baseline

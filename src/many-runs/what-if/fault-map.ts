@@ -20,7 +20,7 @@ import { type Intervention, type RunInputs, withFault } from '../../simulation/t
 import { RECORDED_EVENTS_MAX } from '../search/attempt.ts'
 import { headed } from './heading.ts'
 import { recordRun } from './recorded-run.ts'
-import type { FaultOutcome } from './results/windows.ts'
+import { addedAt, type FaultOutcome } from './results/windows.ts'
 
 export interface FaultMap {
   readonly document: ScenarioDocument
@@ -57,9 +57,9 @@ export async function faultMapOf(
 
 export function runWith(
   { document, baseline }: FaultMap,
-  fault: Intervention,
+  ...faults: Intervention[]
 ): Promise<ExplainedRun> {
-  return recordRun(document, withFault(baseline.inputs, fault), RECORDED_EVENTS_MAX)
+  return recordRun(document, faults.reduce(withFault, baseline.inputs), RECORDED_EVENTS_MAX)
 }
 
 /** Gives an outcome the words of an experiment's result. What heads its line must be true of its whole window, and so is part of the key. */
@@ -107,6 +107,6 @@ export function tooLongOutcome(error: unknown): FaultOutcome {
 }
 
 export function tryPoint(map: FaultMap, index: number): Promise<FaultOutcome> {
-  const { fault } = map.points[index] as FaultPoint
-  return runWith(map, fault).then((run) => outcomeOf(map, run), tooLongOutcome)
+  const faults = addedAt(map.points[index] as FaultPoint)
+  return runWith(map, ...faults).then((run) => outcomeOf(map, run), tooLongOutcome)
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { explain } from '../../explanation/explain.ts'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'
+import { HALF_SENT } from '../../testing/fixtures/half-sent.ts'
 import { documentFrom } from '../../testing/protocols/planted.ts'
 import { usersDocument } from '../../testing/users-work/users-work.ts'
 import { parseFault } from '../search/mutants.ts'
@@ -73,8 +74,12 @@ test('windows that miss a goal by a lost message share a line, and each names it
       'CHARGED from B does not reach O',
       'RESERVED from S does not reach O',
       'CHARGE from O does not reach B',
+      'CHARGE from O no longer reaches B',
       'RESERVE from O does not reach S',
+      'RESERVE from O no longer reaches S',
     ],
+    // A crash before a send loses no message.
+    [undefined],
   ])
 })
 
@@ -107,4 +112,30 @@ test('a timer that only changes a variable ends a window', async () => {
   const lines = await linesOfMap(await mapOf(documentFrom(silent)))
   const blocked = lines.find(({ result }) => result === 'blocked')
   expect(blocked.windows.map(({ fromNs, toNs }) => [fromNs, toNs])).toEqual([[0, 0.5e6]])
+})
+
+const unsentIn = async (code, kind) =>
+  (await mapOf(documentFrom(code), kind)).points.flatMap(({ unsent }) => unsent ?? [])
+
+test.each(Object.entries(HALF_SENT))('the map fails where Check does: %s', async (_name, code) => {
+  const kind = code.includes('reboot=') ? 'reboot' : 'crash'
+  const lines = await linesOfMap(await mapOf(documentFrom(code), kind))
+  const windows = lines.flatMap((line) => (line.result === 'blocked' ? line.windows : []))
+  expect(windows.some(({ point }) => point.unsent)).toBe(true)
+})
+
+test('the map crashes a node between its sends only where Check may', async () => {
+  const code = HALF_SENT['a timer’s test']
+  const all = ['PURGE to C1', 'PURGE to C2', 'PURGE to C3']
+  expect(await unsentIn(code, 'reboot')).toEqual(all)
+  expect(await unsentIn(code, 'crash')).toEqual(all.slice(1))
+  expect(await unsentIn(code.replace('states(Cache', '$&, crashed=True'), 'crash')).toEqual(all)
+  expect(await unsentIn(code, 'isolate')).toEqual([])
+  for (const claims of ['reboot=[Cache]', 'crash={Origin: 1}', '$&, atomic_handlers=True'])
+    expect(await unsentIn(code.replace('reboot=[Origin]', claims), 'reboot')).toEqual([])
+})
+
+test('a message that nobody receives singles out no receiver', async () => {
+  const { title } = await crashOf(documentFrom(HALF_SENT['no second attempt']), 'O', 2)
+  expect(title).toMatch(/^C1, C2 and C3 never receive PURGE/)
 })

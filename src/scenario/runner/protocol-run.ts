@@ -8,7 +8,7 @@ import { deliveryNotes } from '../../simulation/protocol/delivery-notes.ts'
 import { Faults, METRES_APART } from '../../simulation/protocol/faults.ts'
 import { awaitsRelease, violatedAfterRelease } from '../../simulation/protocol/held-messages.ts'
 import { describeError, loadProtocol } from '../../simulation/protocol/load.ts'
-import type { Invariant, Protocol } from '../../simulation/protocol/model.ts'
+import type { Invariant, NodeClass, Protocol } from '../../simulation/protocol/model.ts'
 import { offeredBy } from '../../simulation/protocol/offers.ts'
 import { Recorder } from '../../simulation/protocol/recorder.ts'
 import { evaluateAside, leftOutBy } from '../../simulation/protocol/side-evaluation.ts'
@@ -22,7 +22,7 @@ import { MESSAGE_HELD } from '../../simulation/trace/fold.ts'
 import { EndReason } from '../../simulation/trace/kinds.ts'
 import { type EntityId, NONE } from '../../simulation/trace/record.ts'
 import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
-import type { RunSetup } from '../../simulation/trace/setup.ts'
+import type { BetweenSends, RunSetup } from '../../simulation/trace/setup.ts'
 import type { BoundScenario } from '../document/binding/bound.ts'
 import { setupFingerprint } from '../document/binding/setup-fingerprint.ts'
 import { stageOfProtocol } from '../document/schema/stage-schema.ts'
@@ -83,6 +83,21 @@ function goalWatcher(cluster: Cluster, verdicts: ReadonlyMap<string, Verdict>): 
   }
 }
 
+function betweenSendsOf({ claims, nodes }: Protocol, code = ''): BetweenSends {
+  const namesOf = (has: (kind: NodeClass) => boolean): string[] =>
+    nodes.filter(({ kind }) => has(kind)).map(({ name }) => name)
+  const reliable = namesOf((kind) => claims.reliable.includes(kind))
+  const victims = (kinds: readonly NodeClass[]): string[] =>
+    namesOf((kind) => kinds.includes(kind) && !claims.reliable.includes(kind))
+  const crash = victims([...claims.crash.keys(), ...claims.reboot])
+  return {
+    crash,
+    reboot: victims(claims.reboot),
+    reliable,
+    readsCrashed: /\bcrashed\s*=/.test(code),
+  }
+}
+
 function describe(
   bound: BoundScenario,
   seed: number,
@@ -118,6 +133,9 @@ function describe(
     protocol: {
       lanes: display.lanes.map(({ name }) => name),
       hasCards: display.cards.size > 0 || display.stage !== null,
+      ...(!protocol.claims.atomicHandlers && {
+        betweenSends: betweenSendsOf(protocol, bound.protocol),
+      }),
     },
     ...stageOfProtocol(protocol),
     until,

@@ -1,10 +1,11 @@
 /** Applies faults to messages by their kind and time, because a message's number changes with almost any other fault. */
+
+import { earliestRebootNs } from '../trace/actions.ts'
 import type { Episode, Intervention } from '../trace/run-inputs.ts'
 import type { Cluster, Listener } from './cluster.ts'
 import type { Faults } from './faults.ts'
 import type { NodeId } from './model.ts'
 import { type Message, messageId, strike } from './network.ts'
-import { earliestRebootNs } from './send-crashes.ts'
 
 const MESSAGE_TARGET = /^([^/]+)\/(.+)\.(\d+|\*)(?:@(.+))?$/
 

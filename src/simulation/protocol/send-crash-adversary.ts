@@ -1,12 +1,12 @@
 /** An adversary that also crashes machines between the sends of one handler. */
 
 import { NS_PER_US } from '../../base/time-units.ts'
+import { earliestRebootNs } from '../trace/actions.ts'
 import type { Intervention } from '../trace/run-inputs.ts'
 import { Adversary } from './adversary.ts'
 import type { NodeId } from './model.ts'
 import { type Message, messageId } from './network.ts'
 import type { Powers } from './powers.ts'
-import { earliestRebootNs } from './send-crashes.ts'
 
 /** The chance for each copy of one kind of message. Kinds that are spared leave the few crashes to the later ones. */
 const RATES = [0, 0, 0, 0.03, 0.1, 0.3, 0.3, 0.5]

@@ -3,7 +3,6 @@
  * any message leaves. Only the first of its messages then leave, and its machine crashes before anything else happens.
  */
 
-import { NS_PER_US } from '../../base/time-units.ts'
 import { NONE, type RecordIndex } from '../trace/record.ts'
 import type { Cluster, Machine } from './cluster.ts'
 import type { NodeId } from './model.ts'
@@ -17,9 +16,6 @@ export interface SendCrash {
   readonly record: RecordIndex
   readonly onStrike?: () => void
 }
-
-export const earliestRebootNs = ({ sentNs }: Message): number =>
-  (Math.floor(sentNs / NS_PER_US) + 2) * NS_PER_US
 
 export class SendCrashes {
   private readonly cluster: Cluster

@@ -1,4 +1,5 @@
 /** The table of actions: what each one acts on, what repairs it, and what it is called. */
+import { NS_PER_US } from '../../base/time-units.ts'
 import type { ActionName } from './outcomes.ts'
 import type { Episode, Intervention } from './run-inputs.ts'
 
@@ -166,3 +167,14 @@ export function episodesOf(faults: readonly Intervention[]): Episode[] {
   }
   return episodes
 }
+
+/** When a machine can restart that has crashed before sending a message. */
+export const earliestRebootNs = ({ sentNs }: { readonly sentNs: number }): number =>
+  (Math.floor(sentNs / NS_PER_US) + 2) * NS_PER_US
+
+/** The earliest restart after a crash between sends that strikes at its own time. */
+export const rebootAfter = (crash: Intervention): Intervention => ({
+  time: earliestRebootNs({ sentNs: crash.time }),
+  action: 'reboot',
+  target: struckName(crash),
+})

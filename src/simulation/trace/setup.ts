@@ -12,6 +12,16 @@ import type { ScriptDisplay } from './script-display.ts'
 import type { StagePlan } from './stage-plan.ts'
 import type { Touch } from './touch.ts'
 
+/** Where Check may crash a protocol's node between its sends. The lists have names of nodes. */
+export interface BetweenSends {
+  readonly crash: readonly string[]
+  readonly reboot: readonly string[]
+  /** These get their copies in any case. */
+  readonly reliable: readonly string[]
+  /** The code asks for the states of crashed nodes. */
+  readonly readsCrashed: boolean
+}
+
 export interface RunSetup {
   readonly scenario: { readonly id: string; readonly revision: number; readonly title: string }
   /** Hash of scenario, parameters and seed: the fingerprint's first part, four hex digits. */
@@ -38,7 +48,11 @@ export interface RunSetup {
   /** Present if the run has scripts. */
   readonly scripts?: ScriptDisplay
   /** Present if the machines are a Python protocol. `lanes` lists those that come first, and `hasCards` says that it calls `show` or `stage`. */
-  readonly protocol?: { readonly lanes: readonly string[]; readonly hasCards?: boolean }
+  readonly protocol?: {
+    readonly lanes: readonly string[]
+    readonly hasCards?: boolean
+    readonly betweenSends?: BetweenSends
+  }
   /** Present if the scenario or its protocol declares a stage. */
   readonly stage?: StagePlan
   /** Present if the scenario declares rules. */

@@ -6,7 +6,7 @@ import type { Verdict } from '../../../explanation/explanation.ts'
 import type { FaultPoint, Stretch } from '../../../explanation/fault-points.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import type { FaultKind } from '../../../scenario/document/fault-kinds.ts'
-import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import type { Intervention, RunInputs } from '../../../simulation/trace/run-inputs.ts'
 
 /** The most runs that one request makes. */
 export const RUNS_MAX = 300
@@ -46,12 +46,16 @@ export interface FaultOutcome {
 
 /** Adjacent points of one machine that have one outcome, or the loss of one message. */
 export interface MapWindow extends Stretch, Pick<FaultPoint, 'from' | 'to'> {
-  /** The middle one of its points, whose fault stands for the window. */
+  /** The middle one of its points, whose fault stands for the window. It is a crash between sends only if all are. */
   readonly point: FaultPoint
   /** All its points, each of which was tried at one instant. */
   readonly points: readonly FaultPoint[]
   readonly outcome: FaultOutcome
 }
+
+/** What a point's run adds to the mapped one. */
+export const addedAt = ({ fault, reboot }: FaultPoint): Intervention[] =>
+  reboot ? [fault, reboot] : [fault]
 
 /** Such a window's run cannot be watched either. */
 export const isTooLong = ({ outcome }: MapWindow): boolean => outcome.verdict === null
@@ -82,7 +86,9 @@ function windowOf(members: readonly Tried[]): MapWindow {
   const { fromNs, from } = (members[0] as Tried).point
   const { toNs, to } = (members.at(-1) as Tried).point
   const points = members.map(({ point }) => point)
-  return { fromNs, toNs, from, to, points, ...(members[members.length >> 1] as Tried) }
+  const plain = members.filter(({ point }) => !point.unsent)
+  const choices = plain.length > 0 ? plain : members
+  return { fromNs, toNs, from, to, points, ...(choices[choices.length >> 1] as Tried) }
 }
 
 /** By machine and then in time order; losses are in time order alone. An untried point belongs to no window. */

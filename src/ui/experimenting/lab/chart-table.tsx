@@ -4,7 +4,12 @@ import { dequal } from 'dequal'
 import { memo, type ReactElement } from 'react'
 import { figure } from '../../../analysis/wording/numbers.ts'
 import type { Chart, ChartLine, Series } from '../../../many-runs/lab/chart.ts'
-import { shortfallWords, withUnit, xWords } from '../../../many-runs/lab/chart-words.ts'
+import {
+  hasOnlyTexts,
+  shortfallWords,
+  withUnit,
+  xWords,
+} from '../../../many-runs/lab/chart-words.ts'
 import { unitOfMetric } from '../../../many-runs/lab/plot-plan.ts'
 import { signOfRun } from '../../../many-runs/lab/run-result.ts'
 import type { SweepPoint } from '../../../many-runs/lab/sweep.ts'
@@ -37,9 +42,10 @@ interface RowProps extends Linking {
   readonly line: ChartLine
   readonly point: SweepPoint
   readonly hasFailures: boolean
+  readonly hasMeans: boolean
 }
 
-function Row({ hasFailures, ...props }: RowProps): ReactElement {
+function Row({ hasFailures, hasMeans, ...props }: RowProps): ReactElement {
   const { chart, line, point } = props
   const { x, spread, values, results } = point
   return (
@@ -48,7 +54,7 @@ function Row({ hasFailures, ...props }: RowProps): ReactElement {
       <th scope="row" className="num">
         {typeof x === 'number' ? figure(x) : xWords(chart.x, x)}
       </th>
-      {chart.seeds.length > 1 ? (
+      {hasMeans ? (
         <>
           <td className="num">{spread ? figure(spread.mean) : '–'}</td>
           <td className="num">{spread && spread.count > 1 ? figure(spread.sd) : '–'}</td>
@@ -79,10 +85,11 @@ export function ChartTable({ series, ...props }: Props): ReactElement {
   const across = withUnit(x.label, x.unit)
   const measured = withUnit(metric.label, unitOfMetric(metric))
   const hasFailures = series.some(({ points }) => points.some(shortfallWords))
+  const hasMeans = seeds.length > 1 && !hasOnlyTexts(series)
   const head = [
     series.some(({ line }) => line.name) && 'Line',
     across,
-    ...(seeds.length > 1 ? ['Mean', 'Standard deviation'] : []),
+    ...(hasMeans ? ['Mean', 'Standard deviation'] : []),
     hasFailures && 'Remarks',
     ...seeds.map((seed) => `Seed ${seed}`),
   ]
@@ -97,7 +104,7 @@ export function ChartTable({ series, ...props }: Props): ReactElement {
               <KeptRow
                 key={`${line.name} ${point.x}`}
                 {...props}
-                {...{ line, point, hasFailures }}
+                {...{ line, point, hasFailures, hasMeans }}
               />
             )),
           )}

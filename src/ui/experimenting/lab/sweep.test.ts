@@ -110,6 +110,22 @@ test('a sweep checks its runs, and crosses out a choice by its label', () => {
   expect(captionOf(chart, chartSeries(chart, new Map()))[0]).toMatch(/not been simulated/)
 })
 
+test('a caption speaks of means only if the results are numbers', () => {
+  const chart = chartAt('scenario=program-load&switch=lossPercent&values=0,5&metric=loadMs&seeds=3')
+  const captionWith = (value: number | string): string => {
+    const result = { metrics: { loadMs: value }, failures: [], checks: [] }
+    return captionOf(
+      chart,
+      chartSeries(
+        chart,
+        invented(chart, () => result),
+      ),
+    ).join()
+  }
+  expect(captionWith(6)).toMatch(/mean.*error bar/)
+  expect(captionWith('loaded')).not.toMatch(/mean|error bar/)
+})
+
 test('a caption does not pass over the faults that the scenario itself has', () => {
   expect(captionOf(chartAt('scenario=lost-reply'), []).join()).toContain('scenario’s own faults')
 })

@@ -5,7 +5,12 @@ import { distinctTimes, shortTime } from '../../../analysis/wording/numbers.ts'
 import { type MapLine, sentenceOf } from '../../../many-runs/what-if/results/window-list.ts'
 import type { MapWindow } from '../../../many-runs/what-if/results/windows.ts'
 
-export function describeWindow({ point: { machine, message }, fromNs, toNs }: MapWindow): string {
+export function describeWindow({
+  point: { machine, message, unsent },
+  fromNs,
+  toNs,
+}: MapWindow): string {
+  if (unsent) return `${machine}, at ${shortTime(fromNs)}, before it sends ${unsent}`
   return message
     ? `${message.label}, ${machine} to ${message.receiver}, at ${shortTime(fromNs)}`
     : `${machine}, from ${distinctTimes(fromNs, toNs).join(' to ')}`

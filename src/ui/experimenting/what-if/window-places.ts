@@ -162,7 +162,8 @@ export function placeWindows(
   const all = lines.flatMap((line) => line.windows.map((window) => ({ line, window })))
   if (all[0]?.window.point.message) return arrowMarks(diagram, all)
   const inView = all.filter(
-    ({ window }) => window.toNs > diagram.fromNs && window.fromNs < diagram.toNs,
+    ({ window: { fromNs, toNs } }) =>
+      (toNs > diagram.fromNs || fromNs === diagram.fromNs) && fromNs < diagram.toNs,
   )
   const bands = [...groupBy(inView, ({ window }) => window.point.host)].flatMap(([host, own]) => {
     const place = diagram.grid.bands.get(host)

@@ -7,7 +7,9 @@ import { lineText } from '../../../many-runs/what-if/results/window-list.ts'
 import { roundOf } from '../../../scenario/document/story/case-rounds.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { signLink } from '../../../sharing/links/signed.ts'
+import { HALF_SENT } from '../../../testing/fixtures/half-sent.ts'
 import { testPage } from '../../../testing/page/page.ts'
+import { documentFrom } from '../../../testing/protocols/planted.ts'
 import { cuesOf } from '../../teaching/presenter/cues.ts'
 import { linkOf, readLink } from '../links/link.ts'
 import { chooseKind, chooseWindow } from '../modes/map.ts'
@@ -39,7 +41,7 @@ async function fill(page) {
 
 async function opened(id, prepare) {
   const page = testPage()
-  await page.open(libraryDocument(id))
+  await page.open(libraryDocument(id) ?? documentFrom(HALF_SENT[id]))
   await prepare?.(page)
   await page.act((s) => s.visit('map'))
   await fill(page)
@@ -273,3 +275,35 @@ test('the verdict on a run waits until the question about that run has been answ
   expect([showsMap(state()), state().inputs.parameters.duplicateTable]).toEqual([true, 'off'])
   expect(isAskedLater(state())).toBe(false)
 })
+
+test('a stored window keeps its outcome beside the crashes between sends', async () => {
+  const page = await opened('no second attempt')
+  const resultOf = (window) => {
+    page.store.setState({ whatIf: { kind: 'crash', window } })
+    const { outcome, point } = mapChoice(page.state()).window
+    return `${point.fault.action} ${outcome.result}`
+  }
+  expect(['2ms:crash:O', '4ms:crash:O', '5ms:crash:O'].map(resultOf)).toEqual(
+    Array(3).fill('crash ok'),
+  )
+  expect(resultOf('4ms:crash-before:O/purge.2@C2')).toBe('crash-before blocked')
+})
+
+test.each(['crash', 'reboot'])(
+  'without a bookmark, a watched %s between sends leads back to its map',
+  async (kind) => {
+    const page = await opened('a timer’s test')
+    chooseKind(page.store, kind)
+    await fill(page)
+    const line = mapLines(page.state()).find(({ windows }) => windows[0].point.unsent)
+    chooseWindow(page.store, line.windows[0])
+    await page.act((s) => s.watchChoice())
+    expect(page.state().run.summary.violations).toHaveLength(1)
+    // A link holds neither the way back nor the map's kind.
+    page.store.setState({ back: null, whatIf: { kind: 'lose', window: null } })
+    await page.act((s) => s.visit('map'))
+    expect(mapJobOf(page.state())).toMatchObject({ kind, inputs: { interventions: [] } })
+    await fill(page)
+    expect(mapChoice(page.state()).line.number).toBe(line.number)
+  },
+)

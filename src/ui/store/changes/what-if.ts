@@ -117,16 +117,15 @@ function pointOf(points: readonly FaultPoint[], name: string): FaultPoint | unde
   if (!parsed.ok) return undefined
   const { time, action, target } = parsed.intervention
   const own = points.filter(({ fault }) => fault.action === action && fault.target === target)
-  return own.find(({ message, fromNs, toNs }) => message || (fromNs <= time && time < toNs))
+  return own.find(
+    ({ message, unsent, fromNs, toNs }) => message || unsent || (fromNs <= time && time < toNs),
+  )
 }
 
 function findChoice(state: AppState, name: string): MapChoice | undefined {
   const point = pointOf(state.faultMap?.points ?? [], name)
   if (!point) return undefined
-  const holdsIt = (window: MapWindow): boolean =>
-    window.point.fault.target === point.fault.target &&
-    window.fromNs <= point.fromNs &&
-    point.toNs <= window.toNs
+  const holdsIt = (window: MapWindow): boolean => window.points.includes(point)
   return mapLines(state).flatMap((line) =>
     line.windows.filter(holdsIt).map((window) => ({ line, window })),
   )[0]

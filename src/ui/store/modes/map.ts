@@ -1,12 +1,13 @@
 /** The modes of “What if?”: the map with its list, and one of its faults while it is watched. */
 
 import type { StoreApi } from 'zustand/vanilla'
-import type { MapWindow } from '../../../many-runs/what-if/results/windows.ts'
+import { addedAt, type MapWindow } from '../../../many-runs/what-if/results/windows.ts'
 import { FAULT_KINDS, type FaultKind } from '../../../scenario/document/fault-kinds.ts'
 import type { CaseRound } from '../../../scenario/document/schema/case-schema.ts'
 import { inputsOfRound } from '../../../scenario/document/story/case-rounds.ts'
 import { runOfStep } from '../../../scenario/document/story/pictures.ts'
 import { formatIntervention } from '../../../sharing/links/interventions.ts'
+import { rebootAfter } from '../../../simulation/trace/actions.ts'
 import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
 import { actionSentence, withAdded } from '../changes/added.ts'
@@ -66,8 +67,13 @@ function mapWithout(store: StoreApi<Store>, fault: Intervention): void {
   const state = store.getState()
   const { document, inputs, whatIf } = state
   if (!document || !inputs) return
-  const mapped = { ...inputs, interventions: inputs.interventions.filter((each) => each !== fault) }
-  const kind = FAULT_KINDS.find((each) => each === fault.action) ?? whatIf.kind
+  const isBetweenSends = fault.action === 'crash-before'
+  const restart = isBetweenSends && formatIntervention(rebootAfter(fault))
+  const reboot = inputs.interventions.find((each) => formatIntervention(each) === restart)
+  const interventions = inputs.interventions.filter((each) => each !== fault && each !== reboot)
+  const mapped = { ...inputs, interventions }
+  const action = reboot?.action ?? (isBetweenSends ? 'crash' : fault.action)
+  const kind = FAULT_KINDS.find((each) => each === action) ?? whatIf.kind
   const baseline = experimentHere(state)?.baseline
   if (baseline && isSameRun(document, baseline, mapped) && !hasTyped(state)) resumeStory(store)
   else changeRun(store, mapped, { back: null })
@@ -110,9 +116,10 @@ export function chooseWindow(store: StoreApi<Store>, window: MapWindow | undefin
 /** Adds the chosen window's fault to the mapped run, and plays what follows. */
 export function watchChoice(store: StoreApi<Store>): void {
   const state = store.getState()
-  const fault = mapChoice(state)?.window.point.fault
-  const inputs = fault && withAdded(store, [fault])
-  if (!fault || !inputs) return
+  const point = mapChoice(state)?.window.point
+  const inputs = point && withAdded(store, addedAt(point))
+  if (!point || !inputs) return
+  const { fault } = point
   const experiment = experimentHere(modeAfter(state, inputs)) ?? sessionExperiment(inputs)
   const cursor = { time: fault.time, ordinal: -1 }
   const mode = watchMode(experiment, fault)

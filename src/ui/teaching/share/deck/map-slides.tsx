@@ -3,6 +3,7 @@
 import { BEGIN } from '../../../../analysis/cursors.ts'
 import { withoutMarks } from '../../../../analysis/wording/marks.ts'
 import { instantsNote, type MapLine } from '../../../../many-runs/what-if/results/window-list.ts'
+import { addedAt } from '../../../../many-runs/what-if/results/windows.ts'
 import { runOfStep } from '../../../../scenario/document/story/pictures.ts'
 import { formatIntervention } from '../../../../sharing/links/interventions.ts'
 import { describeWindow } from '../../../experimenting/what-if/case-words.ts'
@@ -53,11 +54,15 @@ async function drawCase(
   signal: AbortSignal,
 ): Promise<SlidePicture | null> {
   const { document, authored, annotation, base, inputs, pinned } = origin
-  const fault = line.windows[0]?.point.fault
-  if (!document || !inputs || !fault) return null
+  const point = line.windows[0]?.point
+  if (!document || !inputs || !point) return null
+  const { fault } = point
   const opening = {
     ...{ document, authored, annotation, base },
-    inputs: { ...inputs, interventions: sortedByTime([...inputs.interventions, fault]) },
+    inputs: {
+      ...inputs,
+      interventions: sortedByTime([...inputs.interventions, ...addedAt(point)]),
+    },
     step: storyOf(origin)[pinned]?.id,
     watch: formatIntervention(fault),
   }
