@@ -1,5 +1,5 @@
 /**
- * From a click to the end of Check on Paxos in Python, of that protocol's crash map and of two sweeps, against the last
+ * From a click to the end of Check on Paxos in Python, of two protocols' crash maps and of two sweeps, against the last
  * release. The two sites alternate, each in a new page. Needs dist/.
  */
 import type { Browser, Page } from '@playwright/test'
@@ -23,11 +23,23 @@ interface Task {
   readonly ratioMax?: number
 }
 
-async function openPaxos(page: Page, site: string): Promise<void> {
-  await page.goto(site)
-  await page.getByLabel('Open a scenario file').setInputFiles('src/testing/fixtures/paxos.py')
-  await page.waitForSelector('[data-settled="true"]')
-}
+const openFile =
+  (path: string): Task['open'] =>
+  async (page, site) => {
+    await page.goto(site)
+    await page.getByLabel('Open a scenario file').setInputFiles(`src/testing/${path}`)
+    await page.waitForSelector('[data-settled="true"]')
+  }
+
+const PAXOS = 'fixtures/paxos.py'
+
+const crashMap = (name: string, path: string): Task => ({
+  name: `The crash map of ${name}`,
+  open: openFile(path),
+  button: 'What if?',
+  done: /^\d+ faults tried/,
+  ratioMax: MAP_RATIO_MAX,
+})
 
 /** Each sweep has too many runs to start by itself. */
 const sweep = (scenario: string, rest: string): Task => ({
@@ -38,14 +50,10 @@ const sweep = (scenario: string, rest: string): Task => ({
 })
 
 const TASKS: readonly Task[] = [
-  { name: 'Check', open: openPaxos, button: 'Check', done: /No violation in/ },
-  {
-    name: 'A crash map',
-    open: openPaxos,
-    button: 'What if?',
-    done: /^\d+ faults tried/,
-    ratioMax: MAP_RATIO_MAX,
-  },
+  { name: 'Check', open: openFile(PAXOS), button: 'Check', done: /No violation in/ },
+  crashMap('Paxos', PAXOS),
+  // Of the users' protocols, this one gains the largest share of crashes between sends.
+  crashMap('an echo wave', 'users-work/files/echo-wave.py'),
   sweep('program-load', 'switch=lossPercent&values=0..10/1&metric=loadMs&seeds=50'),
   sweep(
     'lost-reply',

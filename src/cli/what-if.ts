@@ -45,7 +45,7 @@ export async function whatIf(argv: readonly string[]): Promise<Printed> {
     fromMs: window.fromNs / NS_PER_MS,
     toMs: window.toNs / NS_PER_MS,
     at: formatIntervention(point.fault),
-    ...(point.reboot && { reboot: formatIntervention(point.reboot) }),
+    reboot: point.reboot ? formatIntervention(point.reboot) : null,
     verdict: outcome.verdict,
     title: outcome.title,
     case: outcome.case,

@@ -5,6 +5,8 @@ import { linesOf } from '../../../many-runs/what-if/results/window-list.ts'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import { inputsOfRound } from '../../../scenario/document/story/case-rounds.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
+import { HALF_SENT } from '../../../testing/fixtures/half-sent.ts'
+import { documentFrom } from '../../../testing/protocols/planted.ts'
 import { usersDocument } from '../../../testing/users-work/users-work.ts'
 import { growBox, overlap } from '../../drawing/picture/sketch.ts'
 import { NUMBER_WIDTH } from './banded-grid.ts'
@@ -51,6 +53,27 @@ test('a band and its dots leave the second line of a mark clear', async () => {
   for (const { item, box } of marks)
     expect(box.y + box.height, item.label).toBeLessThan(grid.bands.get(item.node.host).y - 8)
 })
+
+test.each(['no second attempt', 'a crash at the first start'])(
+  'a crash between sends lies before the stretch that follows it: %s',
+  async (name) => {
+    const document = documentFrom(HALF_SENT[name])
+    const map = await faultMapOf(document, defaultInputs(document), 'crash')
+    const outcomes = new Map()
+    for (const index of map.points.keys()) outcomes.set(index, await tryPoint(map, index))
+    const size = { width: 900, height: 590 }
+    const diagram = mapDiagram(momentOfMap(map.baseline.model, 'crash'), size, { start: 0 })
+    const placed = placeWindows(diagram, linesOf([], { ...map, outcomes }), map.round.toNs)
+    const { window, box } = placed.find((each) => each.window.point.unsent)
+    const next = placed.find(
+      (each) =>
+        each.window.fromNs === window.toNs &&
+        each.window.toNs > window.toNs &&
+        each.box.y === box.y,
+    )
+    expect(box.x + box.width).toBeLessThanOrEqual(next.box.x)
+  },
+)
 
 const MAPS = ['two-phase-commit', 'paxos', 'stable-storage', 'token-site'].flatMap((id) =>
   ['crash', 'lose'].flatMap((kind) =>

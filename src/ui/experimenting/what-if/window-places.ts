@@ -59,7 +59,9 @@ function bandsOf(diagram: MapDiagram, place: Box, own: readonly Listed[], endNs:
   // The box of a forced write may reach further than the events of the other lanes.
   const ownEnd = edgeOf(own[0]?.window.point.host ?? NONE, NONE, toNs)
   const right = Math.min(left + place.width, Math.max(toX, ownEnd))
-  const inOrder = own.toSorted((a, b) => a.window.fromNs - b.window.fromNs)
+  const inOrder = own.toSorted(
+    ({ window: a }, { window: b }) => a.fromNs - b.fromNs || a.toNs - b.toNs,
+  )
   let reached = left
   return inOrder.map(({ line, window }, i) => {
     const edge = (record: RecordIndex, ns: number): number =>
