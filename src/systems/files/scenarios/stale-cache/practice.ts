@@ -162,7 +162,7 @@ const whatItGets: ActionQuestion = {
       id: 'changed-within-time-to-live',
       ...LAST_OPEN,
       ...expiring('W2 opened the file at 1 s, and it is now 4 s.', opens(1), stores(2), opens(4)),
-      because: 'F has version 1, so this is a stale read. W2 will not ask before 6 s.',
+      because: 'F has version 1, so W2 opens a stale copy. It will not ask before 6 s.',
     },
     {
       id: 'changed-before-validation',
@@ -184,14 +184,14 @@ const whatItGets: ActionQuestion = {
       ...withCallbacks(opens(1), cutOff(1500, 3500), stores(2), opens(4)),
       given: `${CALLBACKS} F has stopped resending, and the partition has just healed.`,
       because:
-        'F gave up on INVALIDATE while W2 was cut off, and does not try again. W2 takes the silence to mean “unchanged”, so this is a stale read.',
+        'F gave up on INVALIDATE while W2 was cut off, and does not try again. W2 takes the silence to mean “unchanged”, so it opens a stale copy.',
     },
     {
       id: 'restart-notice-missed',
       ...LAST_OPEN,
       ...withNotice(opens(1), cutOff(1500, 3000), fault(2000, 'reboot', 'F'), stores(4), opens(5)),
       because:
-        'W2 was cut off and missed RESTARTED. It trusts a callback that F has forgotten, so this is a stale read.',
+        'W2 was cut off and missed RESTARTED. It trusts a callback that F has forgotten, so it opens a stale copy.',
     },
   ],
 }
