@@ -146,10 +146,17 @@ function reviseChildren(
   })
 }
 
+/** By their rules, the reasons that would say that a child's commit depends on its ancestors. */
+const REASONS_AT_ONCE: Readonly<Record<string, string>> = {
+  'passes locks': 'a parent inherits the locks of a child that commits',
+  'aborts below': 'it expects its servers to undo a child’s commit, which this variant does not',
+}
+
 /** The client cannot know that its servers take a child's commit as final, so its words must not call that provisional. */
 function callChildrenCommitted(work: WorkDraft): void {
   const plain = (text: string): string =>
     text.replace(' provisionally', '').replace('provisional', 'committed')
+  work.reword((each) => ({ ...each, reason: REASONS_AT_ONCE[each.rule] ?? plain(each.reason) }))
   work.rewordOperations((each) => ({
     ...each,
     result: plain(each.result),

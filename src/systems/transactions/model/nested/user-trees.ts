@@ -194,7 +194,7 @@ function* end(context: Context, node: Node, wantsCommit: boolean): Step<Fate | u
   else if (below && !commits)
     yield* Because(`aborts ${below} too`, `${name} aborts and ${ANCESTORS_DECIDE}`, 'aborts below')
   else if (parent && commits)
-    yield* Because(`passes ${name}’s locks to ${parent}`, ANCESTORS_DECIDE)
+    yield* Because(`passes ${name}’s locks to ${parent}`, ANCESTORS_DECIDE, 'passes locks')
   else if (parent) yield* Because(`keeps ${parent} open`, 'a child can abort without its parent')
   if (!parent) return undefined
   if (commits) return done('provisional', `${name} commits provisionally`)
