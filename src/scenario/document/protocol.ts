@@ -5,7 +5,14 @@ import { describeError, loadProtocol } from '../../simulation/protocol/load.ts'
 import type { Locks, Protocol, ProtocolParameter } from '../../simulation/protocol/model.ts'
 import { PythonError } from '../../simulation/python/errors.ts'
 import { byHandParameter } from './authoring/shorthand.ts'
-import type { Exercise, HostSpec, MetricSpec, Parameter, ScenarioDocument } from './document.ts'
+import type {
+  Condition,
+  Exercise,
+  HostSpec,
+  MetricSpec,
+  Parameter,
+  ScenarioDocument,
+} from './document.ts'
 import { FORMAT } from './format.ts'
 import { type Values, withDefaults } from './parameters.ts'
 import { quoteValue, Refusal } from './refusal.ts'
@@ -19,15 +26,27 @@ type Derived = Pick<
 type Given = Partial<Pick<ScenarioDocument, 'switches' | 'metrics'>>
 
 /** The code decides the values. A document may word their labels and describe the parameter. */
-function parameterOf(declared: ProtocolParameter, given: readonly Parameter[]): Parameter {
+function parameterOf(
+  declared: ProtocolParameter,
+  given: readonly Parameter[],
+  all: readonly ProtocolParameter[],
+): Parameter {
   const { key, choices } = declared
   const worded = given.find((each) => each?.key === key)
   const labels = worded?.kind === 'choice' && Array.isArray(worded.values) ? worded.values : []
   const says = worded?.says ?? declared.description
+  // An edit of the code may have removed the parameter or the value that a condition names.
+  const isDeclared = (condition: Condition): boolean =>
+    all.some(
+      ({ key, choices }) =>
+        key === condition?.switch && choices.some(({ word }) => word === condition.value),
+    )
+  const usedWhen = Array.isArray(worded?.usedWhen) ? worded.usedWhen : []
   return {
     key,
     label: worded?.label ?? declared.label,
     ...(says === undefined ? {} : { says }),
+    ...(usedWhen.length > 0 && usedWhen.every(isDeclared) && { usedWhen }),
     kind: 'choice',
     values: choices.map(({ word, label }) => ({
       value: word,
@@ -89,11 +108,10 @@ function derive(protocol: Protocol, given: Given): Derived {
   const messages: MetricSpec = { name: 'messagesSent', kind: 'run', label: 'Messages sent' }
   // A pair or sweep metric compares runs, so only the document can declare it.
   const compared = metrics.filter((each) => each?.kind === 'pair' || each?.kind === 'sweep')
+  const variable = protocol.parameters.filter(({ choices }) => choices.length > 1)
   return {
     switches: [
-      ...protocol.parameters
-        .filter(({ choices }) => choices.length > 1)
-        .map((each) => parameterOf(each, switches)),
+      ...variable.map((each) => parameterOf(each, switches, variable)),
       ...impliedParameters(protocol),
     ],
     network: { preset: 'eth10', metres: 500 },

@@ -1,10 +1,14 @@
 // Any parameters give a run that keeps the simulator's own invariants, or one clear sentence.
+
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { bindDocument } from '../../scenario/document/binding/bind.ts'
 import type { Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
+import { holds, parameterOf } from '../../scenario/document/parameters.ts'
 import { BadInput } from '../../simulation/engine/assert.ts'
 import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'
 import { sweepSize } from '../harness/sweep-size.ts'
+import { digestsOf } from '../release/digest.ts'
 import { trial } from '../runs/trial.ts'
 
 /** Promises of the machine room, whatever is turned; the others are the switches' to break. */
@@ -54,7 +58,39 @@ function turnedTo(each: Parameter): fc.Arbitrary<ParameterValue> {
   )
 }
 
+const valuesOfParameter = (each: Parameter): ParameterValue[] =>
+  each.kind === 'choice'
+    ? each.values.map(({ value }) => value)
+    : [each.min, each.default, each.max]
+
+/** Of the beginning of the run, or nothing if the values do not go together. */
+function digestOf(
+  document: ScenarioDocument,
+  parameters: Record<string, ParameterValue>,
+): string[] {
+  if (!bindDocument(document, parameters).ok) return []
+  const limits = { eventsMax: 3_000, eventsAtOneInstantMax: 3_000 }
+  return [digestsOf(trial(document, { parameters }, 'everything', { limits }).trace, false).digest]
+}
+
+function testUnusedParameters(document: ScenarioDocument): void {
+  for (const each of document.switches)
+    for (const condition of each.usedWhen ?? [])
+      test(`${each.key} changes no record unless its condition on ${condition.switch} holds`, () => {
+        const others = valuesOfParameter(parameterOf(document, condition.switch, ''))
+          .map((value) => ({ [condition.switch]: value }))
+          .filter((values) => !holds(condition, values))
+        for (const other of others) {
+          const digests = valuesOfParameter(each).flatMap((value) =>
+            digestOf(document, { ...other, [each.key]: value }),
+          )
+          expect(new Set(digests).size, JSON.stringify(other)).toBe(1)
+        }
+      })
+}
+
 export function testParameters(document) {
+  testUnusedParameters(document)
   test('runs or is refused in a sentence, whatever the parameters', async () => {
     const turned = fc.record(
       Object.fromEntries(document.switches.map((each) => [each.key, turnedTo(each)])),

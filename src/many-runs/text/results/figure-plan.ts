@@ -8,7 +8,7 @@ import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
 import { isOfBusyWork } from '../../../analysis/timeline/detail.ts'
 import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
 import { joinWithAnd } from '../../../base/words.ts'
-import { runsShell } from '../../../scenario/document/by-hand.ts'
+import { applicableParameters, runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { holds, valuesOf } from '../../../scenario/document/parameters.ts'
 import { assignmentsIn, parseText } from '../../../scenario/text/parse.ts'
@@ -60,7 +60,7 @@ function headingOf(document: ScenarioDocument, parsed: ParsedText, run: PlannedR
     counts.includes(`"${key}"`) ||
     [key, label.replace(/,.*/, '').toLowerCase()].some((each) => plurals.includes(each))
   const all = valuesOf(document, run.inputs.parameters)
-  const used = document.switches.filter(({ usedWhen = [] }) =>
+  const used = applicableParameters(document, all).filter(({ usedWhen = [] }) =>
     usedWhen.every((condition) => holds(condition, all)),
   )
   const values = used.flatMap(({ key, label, default: usual }) =>

@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   numberParameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import type { Parameter } from '../../../../scenario/document/document.ts'
@@ -39,6 +40,7 @@ export const parameters: readonly Parameter[] = [
   numberParameter('callbackSeconds', 'Callback lifetime', [5, 3600, 3600], {
     description:
       'An AFS-2 client trusts a callback for this long before it validates its copy again.',
+    usedWhen: [is('design', 'afs-2')],
     unit: 's',
   }),
   numberParameter('serverSpeedup', 'Server speed', [1, 1, 4], {
@@ -58,6 +60,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('fanOut', 'Callback breaks', {
     description:
       'Whether the server notifies the holders of callbacks one after another, or all at once.',
+    usedWhen: [is('design', 'afs-2')],
     values: { sequential: 'one after another', parallel: 'in parallel' },
   }),
   byHandParameter(),

@@ -1,6 +1,8 @@
 import {
+  above,
   byHandParameter,
   choiceParameter,
+  isNot,
   numberParameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import type { Parameter } from '../../../../scenario/document/document.ts'
@@ -24,10 +26,12 @@ export const parameters: readonly Parameter[] = [
   numberParameter('resilience', 'Resilience r', [0, 0, 3], {
     description:
       'How many members besides the sequencer must hold a message before anybody delivers it.',
+    usedWhen: [isNot('ordering', 'off')],
   }),
   choiceParameter('acks', 'Acceptance', {
     description:
       'Whether the sequencer waits for r acknowledgements. Not waiting is a faulty variant.',
+    usedWhen: [isNot('ordering', 'off'), above('resilience', 0)],
     values: { awaited: 'waits for r acknowledgements', 'not-awaited': 'does not wait' },
     fix: 'awaited',
   }),
@@ -50,6 +54,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('timers', 'Timeouts', {
     description:
       'Amoeba first retransmits after 1 s and repeats an election invitation after 2 s. The default shortens both for teaching.',
+    usedWhen: [isNot('ordering', 'off')],
     values: { scaled: 'scaled: 50 ms and 200 ms', amoeba: 'Amoeba: 1 s and 2 s' },
   }),
   choiceParameter('rejoins', 'Restarted members rejoin', {

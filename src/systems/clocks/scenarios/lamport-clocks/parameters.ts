@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  isNot,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 
@@ -12,6 +13,7 @@ export const parameters: readonly Parameter[] = [
   }),
   choiceParameter('tick', 'Count every event', {
     description: 'A process adds one to its logical clock at each event.',
+    usedWhen: [isNot('clock', 'physical')],
   }),
   choiceParameter('receive', 'Rule on receipt', {
     description: 'A process does this when a message’s timestamp is ahead of its logical clock.',

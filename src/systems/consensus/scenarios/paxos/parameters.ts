@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 
@@ -28,6 +29,7 @@ export const parameters: readonly Parameter[] = [
   }),
   choiceParameter('backoff', 'Random backoff', {
     description: 'A proposer that is refused waits for a random time before its next ballot.',
+    usedWhen: [is('retry', 'on')],
   }),
   choiceParameter('acceptors', 'Acceptors', {
     description: 'There are this many acceptors. More than half of them form a majority.',

@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 
@@ -8,11 +9,14 @@ const rule = (key: string, label: string, description: string): Parameter =>
   choiceParameter(key, label, { description })
 
 export const parameters: readonly Parameter[] = [
-  rule(
-    'acknowledge',
-    'Keep an unacknowledged view',
-    'The view server leaves a view only after its primary has acknowledged it.',
-  ),
+  {
+    ...rule(
+      'acknowledge',
+      'Keep an unacknowledged view',
+      'The view server leaves a view only after its primary has acknowledged it.',
+    ),
+    usedWhen: [is('failover', 'on')],
+  },
   rule(
     'transfer',
     'State transfer',

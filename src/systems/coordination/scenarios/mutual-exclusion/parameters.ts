@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 
@@ -34,6 +35,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('start', 'Starting clocks', {
     description:
       'In Ricart–Agrawala, the clocks of P1, P2 and so on start at these values, or else at 0. A request’s stamp is one higher.',
+    usedWhen: [is('algorithm', 'ricart-agrawala')],
     values: { zero: 'all 0', apart: '0, 1, 2, …' },
     added: [],
   }),

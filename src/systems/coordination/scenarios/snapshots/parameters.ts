@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  isNot,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 
@@ -23,6 +24,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('recording', 'Record the channels', {
     description:
       'A bank records the transfers that arrive after it has recorded its balance and before the channel’s marker.',
+    usedWhen: [isNot('markers', 'none')],
   }),
   choiceParameter('initiators', 'Initiators', {
     description:

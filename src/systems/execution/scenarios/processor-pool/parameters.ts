@@ -1,10 +1,13 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   numberParameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import type { Parameter } from '../../../../scenario/document/document.ts'
 import { placements } from '../shared.ts'
+
+const WITH_RUN_SERVER = [is('processors', 'pooled')]
 
 export const parameters: readonly Parameter[] = [
   choiceParameter('processors', 'Processors', {
@@ -41,10 +44,11 @@ export const parameters: readonly Parameter[] = [
     description: 'How often the run server polls each processor’s load.',
     unit: 's',
   }),
-  placements,
+  { ...placements, usedWhen: WITH_RUN_SERVER },
   numberParameter('equivPercent', 'Equivalence margin', [0, 5, 50], {
     description:
       'The run server picks at random among the processors that are at most this much worse than the best in its table.',
+    usedWhen: WITH_RUN_SERVER,
     unit: '%',
   }),
   numberParameter('memoryKB', 'Memory per processor', [512, 4096, 16_384], {

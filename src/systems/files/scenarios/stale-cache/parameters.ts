@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   numberParameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import type { Parameter } from '../../../../scenario/document/document.ts'
@@ -23,6 +24,7 @@ export const parameters: readonly Parameter[] = [
   numberParameter('timeoutSeconds', 'Time to live', [1, 30, 60], {
     description:
       'Under the time-to-live policy, a workstation uses a cached copy for this long without asking the server.',
+    usedWhen: [is('policy', 'time-out')],
     unit: 's',
   }),
   numberParameter('workstations', 'Workstations', [1, 3, 6], {
@@ -48,6 +50,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('fanOut', 'Invalidations', {
     description:
       'Whether the server notifies the holders of callbacks one after another, or all at once.',
+    usedWhen: [is('policy', 'callback')],
     values: { sequential: 'one after another', parallel: 'in parallel' },
   }),
   choiceParameter('spareCopy', 'Spare copy on disk', {

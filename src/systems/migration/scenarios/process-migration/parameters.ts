@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   numberParameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import type { Parameter } from '../../../../scenario/document/document.ts'
@@ -45,10 +46,12 @@ export const parameters: readonly Parameter[] = [
   numberParameter('roundsMax', 'Maximum pre-copy rounds', [1, 3, 8], {
     description:
       'Pre-copy makes at most this many passes over memory before it freezes the program.',
+    usedWhen: [is('method', 'pre-copy')],
   }),
   numberParameter('pauseMs', 'Pause after each 8 KB', [0, 10, 50], {
     description:
       'Copying has priority over all programs. The program that is being copied runs in these pauses.',
+    usedWhen: [is('method', 'pre-copy')],
     unit: 'ms',
     step: 5,
   }),

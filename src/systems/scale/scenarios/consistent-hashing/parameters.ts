@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 
@@ -22,16 +23,19 @@ export const parameters: readonly Parameter[] = [
   }),
   choiceParameter('fingers', 'Finger tables', {
     description: 'Without a finger table, a server can pass a lookup only to its successor.',
+    usedWhen: [is('scheme', 'chord')],
   }),
   choiceParameter('handover', 'Hand keys over', {
     description: 'When a server joins, the others send away the keys that they no longer own.',
   }),
   choiceParameter('retry', 'Repeat the lookup', {
     description: 'N8 starts its lookup again if it has no answer after 20 ms.',
+    usedWhen: [is('scheme', 'chord')],
   }),
   choiceParameter('ring', 'Chord’s servers', {
     description:
       'The servers have these identifiers. One more can join, at the first free identifier from 26.',
+    usedWhen: [is('scheme', 'chord')],
     values: { paper: 'the ten of the paper', even: 'eight, evenly spaced' },
   }),
   byHandParameter({ added: [] }),

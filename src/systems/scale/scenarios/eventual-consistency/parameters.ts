@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 
@@ -25,6 +26,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('tombstones', 'Tombstones', {
     description:
       'The CRDT records each removal. Without tombstones, a replica simply deletes the addition.',
+    usedWhen: [is('merge', 'crdt')],
   }),
   byHandParameter({ added: [] }),
 ]

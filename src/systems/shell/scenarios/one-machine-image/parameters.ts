@@ -1,5 +1,6 @@
 import {
   choiceParameter,
+  is,
   numberParameter,
   type Parameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
@@ -22,12 +23,14 @@ export const parameters: readonly Parameter[] = [
   }),
   choiceParameter('hints', 'Cached hints', {
     description: 'Whether the shell remembers where the files were.',
+    usedWhen: [is('regime', 'distributed')],
   }),
   numberParameter('fileServers', 'File servers', [1, 2, 4], {
     description: 'The files can move only if the last server holds no replica.',
   }),
   numberParameter('copies', 'Replicas', [1, 1, 3], {
     description: 'A majority must be reachable. A name with a host in it always means one copy.',
+    usedWhen: [is('regime', 'distributed')],
   }),
   TOUR,
 ]

@@ -1,4 +1,5 @@
 import {
+  atLeast,
   byHandParameter,
   choiceParameter,
   numberParameter,
@@ -42,9 +43,10 @@ export const parameters: readonly Parameter[] = [
     unit: 'accesses',
     step: 0.1,
   }),
-  ...Object.entries({ A: 10, B: 15, C: 10 }).map(([account, usual]) =>
+  ...Object.entries({ A: 10, B: 15, C: 10 }).map(([account, usual], i) =>
     numberParameter(`opening${account}`, `Opening balance of ${account}`, [0, usual, 9999], {
       description: `Account ${account} starts with this balance, if it exists: there is one account for each entry in the list.`,
+      ...(i > 0 && { usedWhen: [atLeast('entries', i + 1)] }),
       unit: 'dollars',
       typed: true,
     }),

@@ -1,6 +1,7 @@
 import {
   byHandParameter,
   choiceParameter,
+  is,
   numberParameter,
 } from '../../../../scenario/document/authoring/shorthand.ts'
 import type { Parameter } from '../../../../scenario/document/document.ts'
@@ -24,6 +25,7 @@ export const parameters: readonly Parameter[] = [
   choiceParameter('childCommit', 'A child’s commit is permanent', {
     description:
       'If it is permanent at once, the parent can no longer undo it. A flat transaction has no children.',
+    usedWhen: [is('nesting', 'on')],
     values: { 'with-top': 'when the top level commits', 'at-once': 'at once' },
     fix: 'with-top',
   }),
