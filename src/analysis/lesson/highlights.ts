@@ -95,12 +95,13 @@ export class Highlights {
   of(label: string, owner?: string, item?: Item): string[] {
     if (label === '' || this.ofLabels.length === 0) return []
     const forms = [
-      label,
       statusAliases(this.cards).get(label) || withoutName(this.trace, label),
       withoutRetry(label),
       ...withFormerNames(this.processGroups, label),
-      label.replace(/^([\w-]+)\(.*\)/s, '$1'),
-      label.replace(/ \/ .*/s, ''),
+      ...[label, label.replace(/ \/ .*/s, '')].flatMap((each) => [
+        each,
+        each.replace(/^([\w-]+)\(.*\)/s, '$1'),
+      ]),
       label.replace(/[\w-]+(?:\.[\w-]+)?/g, (word) => this.numbers.get(word) ?? word),
     ]
     const owners = owner === undefined ? [] : [owner, withoutFailure(owner)]

@@ -1,7 +1,9 @@
 // A saved figure's heading, outcome and footnote say what is so in its run.
+
 import { globSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { expect, test } from 'vitest'
+import { Highlights } from '../../../analysis/lesson/highlights.ts'
 import { packetsOf } from '../../../analysis/lesson/packets.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { systemIn } from '../../../scenario/text/parse.ts'
@@ -228,4 +230,35 @@ test('a deleted entry is marked, a write has its value, and signs have a key', a
   expect(raft).not.toContain('small circle')
   expect(pages.match(/WRITE\sp0\s=\s1/g)).toHaveLength(2)
   expect(pages).toContain('From a small circle on, a message waits for its receiver.')
+})
+
+test.each([
+  ['stale-cache\nset policy=callback timeoutSeconds=5 opens=3', 'policy'],
+  ['paxos\nset retry=off backoff=off', 'retry'],
+])('the heading of %j names only %s', async (lines, key) => {
+  const [{ plan, document }] = await planned(`system ${lines}\nwait 1 ms`)
+  const named = document.switches.filter(({ label }) => plan.heading.includes(label))
+  expect(named.map((each) => each.key)).toEqual([key])
+})
+
+test('no reason lets a commit depend on ancestors if it is permanent at once', async () => {
+  const lines = 'W write T1 A\nW commit T1\nW commit T1\nW abort T'
+  const reasonsWith = async (value) => {
+    const [{ run }] = await planned(
+      `system nested-transactions\nset childCommit=${value}\n${lines}`,
+    )
+    return run.model
+      .work()
+      .decisions.filter(({ reason }) => /its ancestors|provisional/.test(reason))
+  }
+  expect(await reasonsWith('at-once')).toEqual([])
+  expect((await reasonsWith('with-top')).length).toBeGreaterThan(1)
+})
+
+test('a FORWARD has its value, and its former label still finds it', async () => {
+  const [{ run, messages }] = await planned(textOf('async-failover'))
+  const item = messages.find(({ name }) => name === 'FORWARD')
+  expect(item.label).toBe('FORWARD(view 1) / x = 1')
+  const patterns = ['FORWARD', 'FORWARD(view 1)', 'S1: FORWARD']
+  expect(new Highlights(patterns, run.model).ofItem(item, 0)).toEqual(patterns)
 })

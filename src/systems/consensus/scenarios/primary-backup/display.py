@@ -31,12 +31,18 @@ def view_bar(v):
     return (f"view {number}: {primary}, {backup or 'no backup'}", "timer")
 
 
+def forward_label(number, op):
+    """A user's writes may overlap, so each FORWARD says which one it carries"""
+    value = f" / x = {op[3]}" if BY_HAND and op[2] == "write" else ""
+    return f"FORWARD(view {number}){value}"
+
+
 message("ping", lambda ready: f"PING({ready})" if ready else "GET VIEW", tone="request")
 message("view", lambda view: f"VIEW {view[0]}", tone="timer")
 message("state", lambda view, data: f"STATE(x = {data[0]})", tone="group")
 message("installed", "INSTALLED", tone="reply")
 message("request", lambda op: f"WRITE x = {op[3]}" if op[2] == "write" else "READ", tone="request")
-message("forward", lambda number, op: f"FORWARD(view {number})", tone="group")
+message("forward", forward_label, tone="group")
 message("ack", "ACK", tone="reply")
 message("reject", lambda view: f"REJECT(view {view[0]})", tone="loss")
 message("reply", lambda op, result: "OK" if op[2] == "write" else f"x = {result}", tone="reply")
