@@ -30,13 +30,6 @@ export interface PictureEvent {
 export const inOrder = (a: PictureEvent, b: PictureEvent): number =>
   a.at - b.at || TYPES.indexOf(a.type) - TYPES.indexOf(b.type)
 
-/** A label without its fields and numbers: `ACCEPT(11, X)` and `ACCEPT(12, Y)` have one name. */
-export const nameOf = (label: string): string =>
-  label
-    .replace(/(?<=\S)\(.*/s, '')
-    .replace(/(?<![A-Z\d])[\d.]*\d/g, '')
-    .trim() || label
-
 /** Why a message is lost. Other events have no reason. */
 export const reasonOf = ({ type, at, item }: PictureEvent): string =>
   (type === 'loss' && item?.arrivals.find((each) => each.at === at)?.lost) || ''

@@ -2,11 +2,12 @@
 
 import { fateOf, passesSignals } from '../analysis/lesson/cable.ts'
 import { withDiagramNames } from '../analysis/lesson/diagram-names.ts'
+import { parseLabel } from '../analysis/lesson/message-fields.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import { indexesOf, injectedIn } from '../analysis/lesson/records.ts'
 import { sentMessage } from '../analysis/protocol/code-trace.ts'
 import { handlerAt } from '../analysis/protocol/handlers.ts'
-import { copyPhrases, unsentBy } from '../analysis/protocol/unsent-copies.ts'
+import { type Copies, copyPhrases, unsentBy } from '../analysis/protocol/unsent-copies.ts'
 import {
   actWords,
   driftWords,
@@ -207,7 +208,8 @@ function betweenSends(model: LessonModel, what: Intervention, record: RecordInde
     const item = unfolded.all.find((each) => each.at === send)
     return message ? { label: item?.label ?? message.name, receivers: message.receivers } : []
   })
-  const [left, stopped] = [sent, unsent].map((all) => joinWithAnd(copyPhrases(all, messageName)))
+  const named = ({ label }: Copies): string => messageName(parseLabel(label))
+  const [left, stopped] = [sent, unsent].map((all) => joinWithAnd(copyPhrases(all, named)))
   const label = left
     ? ` between its sends. It has sent ${left}, but not ${stopped}.`
     : ` before it can send ${stopped}.`

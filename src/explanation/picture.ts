@@ -3,6 +3,7 @@
  * along time, such as Lamport's events, that figure is also the history, provided that it draws what the user has struck.
  */
 
+import { chartKindOf } from '../analysis/lesson/chart-kind.ts'
 import { type Figure, nowAt } from '../analysis/lesson/figure.ts'
 import { machinesInFigure, messagesInFigure } from '../analysis/lesson/figure-entities.ts'
 import type { LessonModel } from '../analysis/lesson/model.ts'
@@ -127,7 +128,7 @@ export function pictureFor(
   )
   // A summary stands for several messages, and would hide the loss of one.
   const needsMessages =
-    model.overview &&
+    chartKindOf(model) === 'summary' &&
     (context.subject !== undefined || entries.some(({ item }) => item?.type === 'message'))
   const show: Subject = {
     ...(picture?.show?.network === false && { network: false }),

@@ -3,6 +3,7 @@
  * and never interpreted. The headline is an error, a failed invariant or request, or the first message that no longer arrives.
  */
 
+import { seriesOf } from '../analysis/lesson/message-fields.ts'
 import { handlerAt } from '../analysis/protocol/handlers.ts'
 import { literal } from '../analysis/wording/marks.ts'
 import { distinctTimes } from '../analysis/wording/numbers.ts'
@@ -15,14 +16,7 @@ import { handlerStop } from './counterexample/stops.ts'
 import { byMachineAndRule } from './decisions.ts'
 import { type Difference, differenceOf } from './difference.ts'
 import { type Trial, vacuousGoal } from './ending.ts'
-import {
-  eventsAt,
-  nameOf,
-  type PictureEvent,
-  timeOf,
-  triggerBehind,
-  triggerOfEvent,
-} from './events.ts'
+import { eventsAt, type PictureEvent, timeOf, triggerBehind, triggerOfEvent } from './events.ts'
 import { failureOf, failuresIn, isErrorFirst, newFailures } from './failures.ts'
 import { goalLosses } from './goal-losses.ts'
 import { listOf } from './list.ts'
@@ -114,8 +108,8 @@ function differenceIn(
 ): Words & { readonly record: RecordIndex } {
   const { run, events, faults } = context
   const { trace } = run.model
-  const keyOf = ({ node, item, label }: PictureEvent): string =>
-    `${node?.id} ${item?.node.id} ${nameOf(label)}`
+  const keyOf = ({ node, item }: PictureEvent): string =>
+    `${node?.id} ${item?.node.id} ${item && seriesOf(item)}`
   const arrivals = events.filter(({ type }) => type === 'arrival')
   const latest = new Map(arrivals.map((each) => [keyOf(each), timeOf(run.model, each)]))
   const fault = faults.find(({ isChange }) => isChange)

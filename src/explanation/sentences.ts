@@ -1,5 +1,6 @@
 /** Puts events into sentences, in the words of the picture. */
 
+import { withoutNote } from '../analysis/lesson/message-fields.ts'
 import type { Item, LessonNode } from '../analysis/lesson/model.ts'
 import { joinWithAnd } from '../analysis/wording/describe-intervention.ts'
 import { literal, withoutMarks } from '../analysis/wording/marks.ts'
@@ -31,11 +32,13 @@ const bold = (text: string): string =>
   `**${literal(text.length > LONGEST_LABEL ? `${text.slice(0, LONGEST_LABEL - 1)}…` : text)}**`
 
 /** A message's label in bold. A long one such as `APPEND(term=2, …)` is shortened to its name. */
-export const messageName = ({ label }: Pick<Item, 'label'>): string =>
-  bold(label.length > LONGEST_LABEL ? label.replace(/(?<=\S)\(.*/s, '') : label)
+export function messageName(named: Pick<Item, 'label'> | PictureEvent): string {
+  const message = ('item' in named && named.item) || named
+  return bold(named.label.length > LONGEST_LABEL ? withoutNote(message) : named.label)
+}
 
 /** A message at the start of a sentence. A small initial would look like an ordinary word. */
-export const messageSubject = (item: Pick<Item, 'label'>): string =>
+export const messageSubject = (item: Item | PictureEvent): string =>
   `${/^\p{Ll}/u.test(item.label) ? 'The message ' : ''}${messageName(item)}`
 
 /** The sentence for one message, whose `losses` are those at each receiver that it misses. */

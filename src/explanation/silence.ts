@@ -1,12 +1,14 @@
 /** No record tells what has failed to happen before a timeout, so this finds the crash, partition or loss behind one. */
+
 import { isCutOff, partitionsAt, sideOf } from '../analysis/lesson/cable.ts'
+import { seriesOf } from '../analysis/lesson/message-fields.ts'
 import type { Item, LessonModel } from '../analysis/lesson/model.ts'
 import type { SelectedStretch } from '../analysis/lesson/why-subject.ts'
 import { type Handler, handlerAt, lastRecordOf } from '../analysis/protocol/handlers.ts'
 import { NONE, type RecordIndex } from '../simulation/trace/record.ts'
 import type { Decision } from '../simulation/trace/work.ts'
 import type { Context } from './context.ts'
-import { nameOf, triggerOfEvent } from './events.ts'
+import { triggerOfEvent } from './events.ts'
 
 /**
  * What the handler `set` has sent. If the timeout sends the same again, it is a retry, and what those messages have set off
@@ -20,8 +22,8 @@ function awaitedBy(model: LessonModel, set: RecordIndex, timeout: Handler): Item
   const sentBy = (handler: RecordIndex): Item[] =>
     messages.filter(({ at }) => handlerAt(trace, at)?.at === handler)
   const sent = sentBy(set)
-  const names = new Set(sent.map(({ label }) => nameOf(label)))
-  if (!sentBy(timeout.at).some(({ label }) => names.has(nameOf(label)))) return sent
+  const names = new Set(sent.map(seriesOf))
+  if (!sentBy(timeout.at).some((item) => names.has(seriesOf(item)))) return sent
   const frames = new Set(sent.map(({ entity }) => entity))
   for (const { at, entity } of messages)
     if (frames.has(handlerAt(trace, at)?.message ?? NONE)) frames.add(entity)

@@ -98,7 +98,9 @@ export function carriedLook(model: LessonModel, open: RecordIndex, prefix: numbe
   const { label, entity: frame = NONE } = look
   const message = messagesAround(model, frame).find(({ frames }) => frames.includes(frame))
   const isUnnamed = label === frameShort(model.trace, frame, prefix)
-  return message && isUnnamed ? { ...look, label: nameOf(model, message) } : look
+  return message && isUnnamed
+    ? { tone: look.tone, entity: frame, label: nameOf(model, message) }
+    : look
 }
 
 /** The lesson's arrows, and one like them for each frame that it hides. */

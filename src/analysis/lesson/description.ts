@@ -163,6 +163,9 @@ export interface Durability {
   readonly durable?: boolean
 }
 
+/** The words of a mark or a bar, alone or with the shorter forms that the Timeline may write instead. */
+export type Label = string | readonly [label: string, ...shorter: string[]]
+
 export type SpanOptions = Durability &
   Pick<SummaryStyle, 'tone' | 'stages' | 'alias'> &
   Pick<Item, 'forms' | 'opens' | 'isProgram' | 'worksFor'>
@@ -261,9 +264,9 @@ export interface Lesson extends LessonRun {
   /** The receiver takes the exchange's message, which may have arrived earlier. A Receive counts by default. */
   taken(at: When, exchange: EntityId, by: Where): void
   /** `train` is a longer name, which labels its repeats and which a step may use for it. A step may also call it `alias`. */
-  mark(at: When, where: Where, label: string, tone?: Tone, train?: string, alias?: string): void
+  mark(at: When, where: Where, label: Label, tone?: Tone, train?: string, alias?: string): void
   /** A bar on a lane. Without an end (undefined or NONE) it lasts until a crash or the end of the run. */
-  span(from: When, to: When | undefined, where: Where, label: string, options?: SpanOptions): void
+  span(from: When, to: When | undefined, where: Where, label: Label, options?: SpanOptions): void
   /** Words the marks and bars with these labels or trains for the list of events. */
   phrases(byLabel: Readonly<Record<string, Phrases>>): void
   /** Begins a part of a session, such as a command. With sections, rows are compact and stay in place within each. */

@@ -9,6 +9,7 @@ import type {
   Arrival,
   DefaultLayer,
   GroupOptions,
+  Label,
   Lesson,
   LessonRun,
   MessageStyle,
@@ -34,6 +35,7 @@ type Placed<T> = T & { readonly where: Where }
 export interface DraftItem extends Partial<SummaryStyle> {
   readonly type: Item['type']
   readonly label: string
+  readonly shorter?: readonly string[]
   readonly at: RecordIndex
   readonly end?: RecordIndex
   readonly where: Where
@@ -82,6 +84,9 @@ export function styleOf(given: string | MessageStyle): MessageStyle & { readonly
   const style = typeof given === 'string' ? { name: given } : given
   return { ...style, label: style.label ?? labelOf(style) }
 }
+
+const wordsOf = (given: Label): Pick<Item, 'label' | 'shorter'> =>
+  typeof given === 'string' ? { label: given } : { label: given[0], shorter: given.slice(1) }
 
 export const messageOf = (
   sent: When,
@@ -187,7 +192,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
         type: 'mark',
         at: indexOf(at),
         where,
-        label,
+        ...wordsOf(label),
         tone,
         ...(train && { train }),
         ...(alias && { alias }),
@@ -198,7 +203,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
         at: indexOf(from),
         end: indexOf(to ?? NONE),
         where,
-        label,
+        ...wordsOf(label),
         tone: 'strong',
         ...options,
       }),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { distinctForms, labelForms, labelOf, parseLabel } from './message-fields.ts'
+import { distinctForms, labelForms, labelOf, parseLabel, seriesOf } from './message-fields.ts'
 
 test.each([
   [{ name: 'PREPARE' }, ['PREPARE']],
@@ -24,10 +24,16 @@ test('a message keeps its subject where nothing else tells it from another', () 
     label: labelOf({ name, subject, value }),
   })
   const [read, write] = [message('READ', 'a'), message('WRITE', 'a', '1')]
-  expect(distinctForms(read, [read, message('WRITE', 'b')])).toEqual(['READ a', 'READ'])
-  expect(distinctForms(read, [read, message('READ', 'b')])).toEqual(['READ a'])
-  expect(distinctForms(write, [message('WRITE', 'b', '2')])).toEqual(['WRITE a = 1', 'WRITE 1'])
-  expect(distinctForms(write, [message('WRITE', 'b', '1')])).toEqual(['WRITE a = 1'])
+  expect(distinctForms(read, [read, message('WRITE', 'b')], ['subject'])).toEqual([
+    'READ a',
+    'READ',
+  ])
+  expect(distinctForms(read, [read, message('READ', 'b')], ['subject'])).toEqual(['READ a'])
+  expect(distinctForms(write, [message('WRITE', 'b', '2')], ['subject'])).toEqual([
+    'WRITE a = 1',
+    'WRITE 1',
+  ])
+  expect(distinctForms(write, [message('WRITE', 'b', '1')], ['subject'])).toEqual(['WRITE a = 1'])
 })
 
 test.each([
@@ -36,8 +42,24 @@ test.each([
   ['WHO HAS? x', 'WHO HAS?'],
   ['P2A(ballot=1)', 'P2A'],
   ['ping(1)', 'ping'],
+  ['token 4', 'token'],
+  ['P2A(ballot=1, val…', 'P2A'],
   ['x = 1', 'x = 1'],
 ])('the label %s of a user’s code has the name %s', (label, name) => {
   expect(parseLabel(label)).toMatchObject({ name, label })
   expect(labelOf(parseLabel(label))).toBe(label)
+})
+
+test('a message keeps its arguments where nothing else tells it from another', () => {
+  const [one, two, other] = ['ACCEPT(1)', 'ACCEPT(2)', 'PREPARE(2)'].map(parseLabel)
+  expect(distinctForms(one, [one, two], ['note'])).toEqual(['ACCEPT(1)'])
+  expect(distinctForms(one, [one, one, other], ['note'])).toEqual(['ACCEPT(1)', 'ACCEPT'])
+})
+
+test.each([
+  [parseLabel('ACCEPT(11, X)'), 'ACCEPT'],
+  [parseLabel('x = 2'), 'x ='],
+  [{ name: 'READ', subject: 'f1', version: 2, label: 'READ f1 v2' }, 'READ f1'],
+])('%j belongs to the series %s', (message, series) => {
+  expect(seriesOf(message)).toBe(series)
 })

@@ -13,6 +13,8 @@ export interface MessageFields {
   readonly transaction?: string | undefined
   /** What ends the label, with its own space or punctuation, such as ` (#2)` or `: absent`. */
   readonly note?: string | undefined
+  /** In a label of a user's code: the values of its named arguments, such as `1, X` for `ACCEPT(ballot=1, value=X)`. */
+  readonly argumentValues?: string | undefined
 }
 
 /** A message, a mark or a bar. Only a message has fields. */
@@ -29,6 +31,22 @@ export function labelOf(fields: MessageFields): string {
 /** What the messages of one kind share. A mark or a bar has only its label. */
 export const nameOf = ({ name, label }: Labelled): string => name ?? label
 
+/**
+ * What events share that differ only in their values: `ACCEPT(11, X)` and `ACCEPT(12, Y)`, but not `READ a` and `READ b`.
+ * A name may itself hold a value, as `x = 1` and the label of a mark do.
+ */
+export const seriesOf = (event: Labelled): string =>
+  labelOf({
+    name: nameOf(event)
+      .replace(/(?<![A-Z\d])[\d.]*\d/g, '')
+      .trim(),
+    subject: event.subject,
+  })
+
+/** `ACCEPT` for `ACCEPT(11, X)`, and `ADD 5` for `ADD 5 (#1)`. */
+export const withoutNote = (message: Labelled): string =>
+  message.note ? labelOf({ ...message, name: nameOf(message), note: '' }) : message.label
+
 /** The label without its subject: `READ` for `READ savings v2`, but `WRITE 90` for `WRITE savings = 90`. */
 export function briefLabel(message: Labelled): string {
   const { label, name = label, subject, value, transaction } = message
@@ -44,22 +62,33 @@ export const isPacketType = (name: string | undefined): boolean =>
 export function labelForms(message: Labelled): string[] {
   const { label, name = label, value } = message
   const shorter = [
-    labelOf({ ...message, name, note: '' }),
+    withoutNote(message),
     briefLabel(message),
     isPacketType(name) && value ? briefLabel({ ...message, name: '' }) : '',
   ]
   return [...new Set([label, ...shorter.filter((form) => form && form.length < label.length)])]
 }
 
-/** The same forms, but a message keeps its subject if only that tells it from one of the `others` in its picture. */
-export function distinctForms(message: Labelled, others: readonly Labelled[]): string[] {
-  const { name, subject } = message
-  const brief = briefLabel(message)
+/** The same forms, without those that one of the `others` in its picture has too, although it differs in one of these `fields`. */
+export function distinctForms(
+  message: Labelled,
+  others: readonly Labelled[],
+  fields: readonly ('subject' | 'note')[],
+): string[] {
+  const forms = labelForms(message)
+  if (forms.length === 1) return forms
   const isRival = (other: Labelled): boolean =>
-    other.name === name && other.subject !== subject && briefLabel(other) === brief
-  if (!subject || !others.some(isRival)) return labelForms(message)
-  return [...new Set([message.label, ...labelForms(message).filter((form) => form !== brief)])]
+    other.name === message.name && fields.some((key) => (other[key] || '') !== (message[key] || ''))
+  const taken = new Set(others.filter(isRival).flatMap(labelForms))
+  return forms.filter((form, i) => i === 0 || !taken.has(form))
 }
+
+/** A mark or a bar of a user's code may lose its arguments or its detail: `view 1: S1, S2` becomes `view 1`. */
+export const shorterWritten = (label: string): string[] =>
+  [...new Set([label, label.replace(/\(.*\)/s, ''), label.split(/: | · /)[0] ?? label])].slice(1)
+
+/** The name of an argument. A collection is matched too, so that the texts in it stay whole, as in `[x=1, y=2]`. */
+const ARGUMENT_NAME = /\[[^\]]*\]|\{[^}]*\}|(^|, |\()\w+=/g
 
 /**
  * A user's code writes its own labels, so only their custom can tell the fields.
@@ -67,7 +96,16 @@ export function distinctForms(message: Labelled, others: readonly Labelled[]): s
  */
 export function parseLabel(label: string): MessageFields & Labelled {
   const [, name = label] =
-    /^([A-Z][A-Z?_ -]*[A-Z?])[ (]/.exec(label) ?? /^([^(]+)\(.*\)$/s.exec(label) ?? []
+    /^([A-Z][A-Z?_ -]*[A-Z?])[ (]/.exec(label) ??
+    /^([^(]+)\(.*[)…]$/s.exec(label) ??
+    /^(\S+) \d+$/.exec(label) ??
+    []
   const rest = label.slice(name.length)
-  return { name, label, ...(rest.startsWith(' ') ? { value: rest.trim() } : { note: rest }) }
+  const [, named] = /^\((\w+=.*?)\)?$/.exec(rest) ?? []
+  return {
+    name,
+    label,
+    ...(rest.startsWith(' ') ? { value: rest.trim() } : { note: rest }),
+    argumentValues: named?.replace(ARGUMENT_NAME, (all, before?: string) => before ?? all),
+  }
 }

@@ -139,6 +139,8 @@ export interface Item extends Timed, OfPower, Partial<MessageFields> {
   readonly opens?: string
   /** What the Timeline writes on its bar, from the longest form to the shortest. */
   readonly forms?: readonly string[]
+  /** What the Timeline writes where the label of a mark or a bar has no room. */
+  readonly shorter?: readonly string[]
   /** It is a mark for a value that its machine has, which the Timeline writes on the lane. */
   readonly isValue?: boolean
   /** It is the bar of one of the programs that a machine may run at once. */

@@ -101,14 +101,10 @@ function isCrash({ power, tone }: Item): boolean {
   return power !== undefined && tone === 'loss'
 }
 
-/** The name of a field. A collection is matched too, so that the texts in it stay whole, as in `[x=1, y=2]`. */
-const FIELD_NAME = /\[[^\]]*\]|\{[^}]*\}|(^|, |\()\w+=/g
-
 function shortened(item: Item, labels: Subject['labels']): Item {
-  const [, name, fields = ''] = (labels && /^([A-Z\d_]+)\((\w+=.*?)\)?$/.exec(item.label)) || []
-  if (name === undefined || item.type !== 'message') return item
-  const values = fields.replace(FIELD_NAME, (all, before?: string) => before ?? all)
-  const short = { name, value: labels === 'names' ? '' : values, note: '' }
+  const { name = '', argumentValues } = item
+  if (!labels || argumentValues === undefined) return item
+  const short = { name, value: labels === 'names' ? '' : argumentValues, note: '' }
   return { ...item, ...short, label: labelOf(short) }
 }
 

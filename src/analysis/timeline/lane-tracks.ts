@@ -6,10 +6,11 @@ import { EntityType } from '../../simulation/trace/entities.ts'
 import { type EntityId, NONE } from '../../simulation/trace/record.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
 import { happensAt } from '../happens-at.ts'
-import { chipText, chipTone } from '../lesson/figure.ts'
+import { chipText, chipTone, shortChipText } from '../lesson/chip.ts'
+import { shorterWritten } from '../lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { Intervals } from '../lesson/sorted.ts'
-import { type Look, ownLook, type Span, type Track, trackOf, untilNext } from './track.ts'
+import { type Look, type Span, type Track, trackOf, untilNext } from './track.ts'
 import { withPhases } from './transaction-bars.ts'
 
 export interface LaneTracks {
@@ -49,6 +50,9 @@ export const laneTracks = cached((model: LessonModel) => {
   const { trace } = model
   const items = groupBy(model.unfolded.all, ({ node }) => node)
   const notes = groupBy(model.notes, ([at]) => trace.within(happensAt(trace, at), EntityType.host))
+  const isWritten = !!(model.setup.protocol ?? model.setup.scripts)
+  const lookOf = (look: Look): Look =>
+    isWritten ? { ...look, shorter: shorterWritten(look.label) } : look
   return cached((node: LessonNode): LaneTracks => {
     const { name, host } = node
     const of = (type: Item['type']): Item[] =>
@@ -70,8 +74,8 @@ export const laneTracks = cached((model: LessonModel) => {
       .filter((outage) => outage.host === host)
       .map(({ at, end }) => ({ at, end, label: 'crashed', tone: 'loss' as const }))
     return {
-      bars: trackOf(name, [...spans.map(barOf), ...statuses, ...outages], ownLook),
-      marks: trackOf(name, [...of('mark').map(barOf), ...commitMarks(trace, host)], ownLook),
+      bars: trackOf(name, [...spans.map(barOf), ...statuses, ...outages], lookOf),
+      marks: trackOf(name, [...of('mark').map(barOf), ...commitMarks(trace, host)], lookOf),
       sent: new Intervals(of('message')),
       notes: trackOf(
         name,
@@ -82,11 +86,15 @@ export const laneTracks = cached((model: LessonModel) => {
         trackOf(
           label,
           untilNext(history).filter(({ chips }) => chips.length > 0),
-          ({ chips }) => ({
-            label: chips.map(chipText).join(', '),
-            tone: chipTone(chips.at(-1) ?? ''),
-            entity: host,
-          }),
+          ({ chips }) =>
+            lookOf({
+              label: chips.map(chipText).join(', '),
+              shorter: chips.some((chip) => shortChipText(chip) !== chipText(chip))
+                ? [chips.map(shortChipText).join(', ')]
+                : [],
+              tone: chipTone(chips.at(-1) ?? ''),
+              entity: host,
+            }),
         ),
       ),
     }

@@ -13,7 +13,7 @@ import { processStatus } from '../lesson/chips.ts'
 import { indexesOf } from '../lesson/records.ts'
 import { blockName } from '../wording/describe-disk.ts'
 import { exchangeName, stageName } from '../wording/names.ts'
-import { type Look, type Span, type Track, trackOf } from './track.ts'
+import { type Look, type Span, type Track, trackOf, withDetail } from './track.ts'
 
 /** A move belongs to the client's exchange, but its timer runs at the server. */
 function ownerOf(trace: Trace, record: RecordIndex): EntityId {
@@ -77,8 +77,8 @@ function processorTracks(trace: Trace, host: EntityId): Track[] {
     trackOf(all.length > 1 ? trace.localName(processor) : 'processor', spans, ({ at }) => {
       const { owner, stage } = trace.read(at, 'burstOpen')
       return owner < 0
-        ? { label: `kernel: ${stageName(stage)}`, tone: 'muted' }
-        : { label: `${shortName(trace, owner)}: ${stageName(stage)}`, tone: 'strong' }
+        ? { ...withDetail('kernel', stageName(stage)), tone: 'muted' }
+        : { ...withDetail(shortName(trace, owner), stageName(stage)), tone: 'strong' }
     }),
   )
 }
@@ -102,14 +102,17 @@ function diskTracks(trace: Trace, { entity, disks }: HostSetup): Track[] {
       const { access, block } = trace.read(span.at, 'diskOpen')
       const close = trace.closeOf(span.at)
       const forced = access === 'write' && forcedBy(trace, entity, span.at)
-      const label = forced || `disk ${access}: ${blockName(trace, disk, block, span.at)}`
+      const { label, shorter } = forced
+        ? withDetail(forced, '')
+        : withDetail(`disk ${access}`, blockName(trace, disk, block, span.at))
       return close < prefix && trace.field(close, 'diskClose', 'outcome') !== 'done'
         ? {
             label: `${label} fails`,
+            shorter,
             tone: 'loss',
             ...(forced && { forms: [`${label} fails`, 'log fails'] }),
           }
-        : { label, tone: 'strong', ...(forced && { forms: [label, 'force log', 'log'] }) }
+        : { label, shorter, tone: 'strong', ...(forced && { forms: [label, 'force log', 'log'] }) }
     }),
   )
 }
@@ -128,7 +131,7 @@ function protocolTimerTrack(trace: Trace, host: EntityId): Track {
     const last = end < prefix ? trace.read(end) : undefined
     const isFired = last?.type === 'handlerRan' && last.message < 0 && last.handler === `on_${name}`
     return {
-      label: `timer: ${name.replaceAll('_', ' ')}`,
+      ...withDetail('timer', name.replaceAll('_', ' ')),
       tone: isFired ? 'timer' : 'pending',
       due: dueNs,
     }
@@ -145,7 +148,7 @@ function timerTrack(trace: Trace, host: EntityId): Track {
     const tone = hasFired(trace, span, prefix) ? 'timer' : 'pending'
     const type = trace.kind(span.at) === Kind.timerSet ? 'timerSet' : 'heard'
     const due = trace.time(span.at) + 1000 * trace.field(span.at, type, 'durationUs')
-    return { label: name ? `timer: ${name}` : 'timer', tone, due }
+    return { ...withDetail('timer', name), tone, due }
   })
 }
 
@@ -160,8 +163,11 @@ function alienTrack(trace: Trace, host: EntityId): Track {
         .recordsOf(trace.entity(at), 0, trace.firstAt(trace.time(at) + 1))
         .findLast((i) => i < end && trace.read(i).type === 'change:alienFor')
       const exchange = change === undefined ? -1 : trace.field(change, 'change:alienFor', 'after')
-      const whose = exchange < 0 ? '' : `: ${exchangeName(trace, exchange)}`
-      return { label: stateOf(at) + whose, tone: stateOf(at) === 'replied' ? 'reply' : 'request' }
+      const whose = exchange < 0 ? '' : exchangeName(trace, exchange)
+      return {
+        ...withDetail(stateOf(at), whose),
+        tone: stateOf(at) === 'replied' ? 'reply' : 'request',
+      }
     },
   )
 }

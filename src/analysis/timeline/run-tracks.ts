@@ -7,6 +7,7 @@ import { networkOfFrame, networksOf } from '../../simulation/trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { levelName } from '../inside/level.ts'
 import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts'
+import { withoutNote } from '../lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
 import { machineNamer } from '../lesson/work.ts'
@@ -97,7 +98,13 @@ export function transmissionLook(model: LessonModel, open: RecordIndex, prefix =
   const { trace } = model
   const entity = trace.within(trace.entity(open), EntityType.frame)
   const item = carriedArrow(model, open)
-  if (item) return { label: item.label, tone: item.tone, entity }
+  if (item)
+    return {
+      label: item.label,
+      shorter: item.note?.endsWith(')') ? [withoutNote(item)] : [],
+      tone: item.tone,
+      entity,
+    }
   const tone = isAnswer(packetType(trace, entity)) ? 'reply' : 'request'
   return { label: frameShort(trace, entity, prefix), tone, entity }
 }
@@ -118,9 +125,9 @@ const networkTracks = cached((model: LessonModel): Track[] => {
         const look = transmissionLook(model, at, prefix)
         const outcome = end < prefix ? trace.field(end, 'transmitClose', 'outcome') : 'whole'
         if (outcome === 'whole') return look
-        if (outcome !== 'jammed') return { ...look, label: outcome, tone: 'loss' }
+        if (outcome !== 'jammed') return { ...look, label: outcome, shorter: [], tone: 'loss' }
         const opens = levelName('frame', trace.nameOf(trace.parentOf(trace.entity(at))))
-        return { ...look, label: 'collision', tone: 'loss', opens }
+        return { ...look, label: 'collision', shorter: [], tone: 'loss', opens }
       },
     ),
   )

@@ -37,8 +37,10 @@ export interface Look {
   readonly level?: number
   /** It is one of a series of states, each of which lasts until the next. */
   readonly isState?: boolean
-  /** What to write, from the longest form to the shortest. By default they are derived from the label. */
+  /** What to write, from the longest form to the shortest. A bar that has them is named even if it is too short. */
   readonly forms?: readonly string[]
+  /** Without `forms`: what to write where the label has no room. */
+  readonly shorter?: readonly string[] | undefined
   /** Another name by which steps find it. */
   readonly alias?: string | undefined
   /** Its neighbours look alike, so a label beside it points at it. */
@@ -58,6 +60,8 @@ export interface Stage extends Pick<Look, 'label' | 'tone' | 'forms' | 'alias'> 
   readonly at: RecordIndex
   /** The label of a bar that is too narrow to divide. */
   readonly brief: string
+  /** The transaction's name and sign alone. */
+  readonly briefest: string
   /** Its words for a bar that also covers earlier stages, if they differ. */
   readonly whole?: Pick<Look, 'label' | 'forms'>
 }
@@ -76,6 +80,10 @@ export function trackOf<T extends Span>(
 ): Track {
   return { name, spans: new Intervals(spans), lookOf }
 }
+
+/** The words of a bar such as `timer: election`, which may be shortened to `timer`. */
+export const withDetail = (name: string, detail: string): Pick<Look, 'label' | 'shorter'> =>
+  detail ? { label: `${name}: ${detail}`, shorter: [name] } : { label: name }
 
 export const ownLook = <T extends Look>(span: T): Look => span
 

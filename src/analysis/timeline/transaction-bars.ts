@@ -21,6 +21,7 @@ function transactionStage(
   isMark = false,
 ): Stage {
   const brief = `${name}${files && !isMark ? ` ${files}` : ''}${SIGNS[tone] ?? ''}`
+  const briefest = `${name}${SIGNS[tone] ?? ''}`
   const lookOf = (said: string): Pick<Look, 'label' | 'forms'> => {
     const words = withReason(said, reason)
     const full = `${subject} · ${words}`
@@ -30,12 +31,12 @@ function transactionStage(
         full,
         `${name} · ${words}`,
         words,
-        ...(SIGNS[tone] ? [brief, `${name}${SIGNS[tone]}`] : []),
+        ...(SIGNS[tone] ? [brief, briefest] : []),
         ...(SIGNS[tone] && isRetry ? [`retry${SIGNS[tone]}`] : []),
       ],
     }
   }
-  return { at, tone, brief, ...lookOf(word), whole: lookOf(overWholeBar(word, isFirst)) }
+  return { at, tone, brief, briefest, ...lookOf(word), whole: lookOf(overWholeBar(word, isFirst)) }
 }
 
 /** The mark that stands for a server's part in a short commit. */

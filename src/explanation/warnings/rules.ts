@@ -1,6 +1,7 @@
 /** The rules that nobody follows, and the names in rules and demonstrations that match nothing in their runs. */
 
-import type { LessonModel } from '../../analysis/lesson/model.ts'
+import { withoutNote } from '../../analysis/lesson/message-fields.ts'
+import type { Item, LessonModel } from '../../analysis/lesson/model.ts'
 import { followingsOf, matchesOf } from '../../analysis/rules/followings.ts'
 import { rangeStart } from '../../analysis/story/story-steps.ts'
 import { nearest } from '../../base/nearest.ts'
@@ -67,6 +68,10 @@ function mayOccur(document: ScenarioDocument, name: string, isNearMiss: boolean)
   return wordsOf(name).every((word) => code.includes(word))
 }
 
+/** Evidence may omit a message's arguments, but no other part of its label. */
+const suggestionFor = (item: Item): string =>
+  item.note?.startsWith('(') ? withoutNote(item) : item.label
+
 function nameWarnings(
   document: ScenarioDocument,
   models: readonly LessonModel[],
@@ -76,9 +81,7 @@ function nameWarnings(
 ): Warning[] {
   if (models.some((model) => matchesOf(model, evidence).length > 0)) return []
   const labelsIn = ({ unfolded }: LessonModel): string[] =>
-    unfolded.all.flatMap(({ type, label }) =>
-      type === 'message' ? label.replace(/\(.*/s, '') : [],
-    )
+    unfolded.all.flatMap((item) => (item.type === 'message' ? suggestionFor(item) : []))
   const actsIn = (model: LessonModel): string[] => model.work().decisions.map(({ act }) => act)
   const [lack, name, known] =
     'message' in evidence

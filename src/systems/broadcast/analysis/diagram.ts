@@ -60,7 +60,7 @@ function styleOf(
   if (type === 'UNORDERED') return { name: 'DATA', value: text, tone: toneOfUpdate(text) }
   if (type === 'BROADCAST') return { name: 'DATA', value: text }
   if (['VOTE', 'JOIN', 'STATUS'].includes(type)) return { name: type, tone: 'reply' }
-  return ['ACCEPT', 'ACK'].includes(type) ? `${type} ${number}` : `${type} ${text}`.trim()
+  return { name: type, value: ['ACCEPT', 'ACK'].includes(type) ? number : text }
 }
 
 /** From the first SYNC that a member leaves unanswered until it is suspected. Without that housekeeping, the suspicion would have no cause. */
@@ -117,11 +117,8 @@ function describeDeliveries(lesson: Lesson, members: readonly string[]): void {
       pushTo(current, host, record.message)
       lesson.row(record, host, 'Delivered', current.get(host) ?? [])
       const copies = copiesNeeded(lesson, record)
-      lesson.mark(
-        record,
-        host,
-        `${copies > 1 ? `${copies} known copies: ` : ''}deliver ${record.message}`,
-      )
+      const act = `deliver ${record.message}`
+      lesson.mark(record, host, copies > 1 ? [`${copies} known copies: ${act}`, act] : act)
     }
   }
   const crashes = lesson.records('crash')
@@ -290,9 +287,9 @@ export function describeLesson(lesson: Lesson): void {
   for (const record of lesson.records('gapSeen'))
     lesson.mark(record, record.host, `gap at #${record.first}`, 'timer')
   for (const record of lesson.records('suspected')) {
-    const cause = lesson.processes('token-site').includes(record.entity) ? 'timeout: ' : ''
-    const suspect = hostName(lesson.trace, record.suspect)
-    lesson.mark(record, record.host, `${cause}suspects ${suspect}`, 'timer')
+    const isTimeout = lesson.processes('token-site').includes(record.entity)
+    const act = `suspects ${hostName(lesson.trace, record.suspect)}`
+    lesson.mark(record, record.host, isTimeout ? [`timeout: ${act}`, 'timeout'] : act, 'timer')
   }
   for (const record of lesson.records('installed'))
     if (lesson.processes('token-site').includes(record.entity))

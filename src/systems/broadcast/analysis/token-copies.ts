@@ -26,7 +26,7 @@ export function describeCopies(lesson: Lesson): void {
     }
     const { host, index } = record
     if (text && copiesNeeded(lesson, record) > 1) {
-      lesson.mark(record, host, `1 known copy: hold ${text}`, 'pending')
+      lesson.mark(record, host, [`1 known copy: hold ${text}`, `hold ${text}`], 'pending')
       const crash = crashes.find((each) => each.host === host && each.index > index)
       if (crash && !delivered.has(text))
         lesson.mark(crash.index - 1, host, `${text} undelivered`, 'loss')

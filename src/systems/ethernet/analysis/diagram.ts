@@ -58,7 +58,10 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'backoffOpen') backedOff.add(host)
     if (type === 'backoffOpen')
       lesson.row(record, host, 'Backoff slots', [
-        `${record.slots} (${record.window > 1 ? `range 0–${record.window - 1}` : 'fixed'})`,
+        {
+          text: `${record.slots} (${record.window > 1 ? `range 0–${record.window - 1}` : 'fixed'})`,
+          short: `${record.slots}`,
+        },
       ])
   }
   // A frame that waits in its interface is not on the cable; the figure shows the signals instead.

@@ -61,7 +61,7 @@ function describeDelays(lesson: Lesson): void {
       continue
     }
     const { entity, host, load } = record
-    const label = load ? `load ${load}: waits for CPU` : 'idle'
+    const label = load ? ([`load ${load}: waits for CPU`, `load ${load}`] as const) : 'idle'
     const tone = load ? 'pending' : 'plain'
     lesson.span(delivered.get(entity) ?? record, record, host, label, { tone })
     if (load)

@@ -125,6 +125,6 @@ export function describeLesson(lesson: Lesson): void {
       lesson.span(record, trace.closeOf(index), entity, 'Send()', { tone: 'pending' })
     else if (type === 'received')
       lesson.mark(record, record.receiver, 'Receive() returns', 'strong')
-    else lesson.mark(record, record.replier, 'Reply()', 'strong')
+    else lesson.mark(record, record.replier, ['Reply()', 'Reply'], 'strong')
   }
 }

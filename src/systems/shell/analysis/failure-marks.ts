@@ -12,7 +12,7 @@ export function describeFailures(lesson: Lesson): void {
     const report = later.find((each) => writerOf(trace, each) === process) ?? later[0]
     if (word === 'conflict' || !report || marked.has(report)) continue
     marked.add(report)
-    lesson.mark(report, report.host, `fails: ${word}`, 'loss')
+    lesson.mark(report, report.host, [`fails: ${word}`, 'fails'], 'loss')
     lesson.topic(report, commandTopic(command))
   }
 }

@@ -129,7 +129,8 @@ export function describeLesson(lesson: Lesson): void {
   })
   describeReads(lesson)
   describeCopies(lesson)
-  for (const store of storesOf(lesson)) lesson.mark(store, store.host, 'all written: close')
+  for (const store of storesOf(lesson))
+    lesson.mark(store, store.host, ['all written: close', 'close'])
   for (const record of lesson.records('sampleEdited')) {
     const state = record.isClosed ? 'closed' : 'half written'
     lesson.status(record, record.host, state, record.isClosed ? 'plain' : 'pending')

@@ -343,15 +343,16 @@ export class Sketch {
   }
 
   /** Text that hides the lines behind it. */
-  label(box: Box, text: string, tone: Tone, matches: Matches = [], bold = true): void {
+  label(box: Box, text: string, tone: Tone, matches: Matches = [], style: TextStyle = {}): void {
     this.rect(growBox(box, -1), { fill: 'surface' })
     this.highlight(growBox(box, -2), matches)
     this.text(centreOf(box), text, {
       size: box.height - 5,
-      bold,
+      bold: true,
       anchor: 'middle',
       room: box.width - 6,
       ink: inkOf(tone),
+      ...style,
     })
   }
 

@@ -1,13 +1,13 @@
 /** Decides which of a step's words still hold in a run with other values, and generates the rest. */
 
 import { firstFailure } from '../../../analysis/invariants.ts'
+import { seriesOf } from '../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { decisionSentence } from '../../../analysis/lesson/work.ts'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { decisionsIn } from '../../../explanation/decisions.ts'
-import { nameOf } from '../../../explanation/events.ts'
 import type { ExplainedRun } from '../../../explanation/explanation.ts'
 import type { ScenarioDocument, StoryStep } from '../../../scenario/document/document.ts'
 import { breaksAssumption } from '../../../scenario/document/story/active-steps.ts'
@@ -89,7 +89,7 @@ function viewOf(document: ScenarioDocument, step: StoryStep, { model }: Explaine
     JSON.stringify([
       item.type,
       item.tone,
-      nameOf(item.train ?? item.label),
+      seriesOf(item.train ? { label: item.train } : item),
       arrived(item)[0]?.lost,
     ]),
   )

@@ -3,6 +3,7 @@
 import { dequal } from 'dequal'
 import { BEGIN, compareCursors } from '../../../analysis/cursors.ts'
 import type { Level } from '../../../analysis/inside/level.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { isStep } from '../../../analysis/lesson/picture-mode.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
@@ -216,7 +217,8 @@ function playbackOf(state: AppState): Playback | undefined {
   if (level && level.topic === undefined) return undefined
   if (level || (hasTyped(state) && isChangedHere(state))) return isMoving ? 'paced' : 'paused'
   // A lesson draws every message in motion, unless it has so many that its diagram summarises them too.
-  if (!isMoving || !approach || !lessonModelOf(state.run)?.overview) return undefined
+  const model = lessonModelOf(state.run)
+  if (!isMoving || !approach || !model || chartKindOf(model) !== 'summary') return undefined
   return approach.storyStep !== null || answerHere(state) || hasSessionPace(state)
     ? 'paced'
     : 'hurried'

@@ -2,6 +2,7 @@
 
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '../../../analysis/cursors.ts'
+import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { Keyframe } from '../../../analysis/lesson/motion.ts'
 import { sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
 import { countWhile } from '../../../base/search.ts'
@@ -109,8 +110,10 @@ const playedSeconds = new WeakMap<Approach, number>()
 const schedules = new WeakMap<Approach, readonly Keyframe[] | null>()
 
 /** Commands keep the pace of their sandbox in a scene, an explanation or a challenge, and in an experiment on the tour. */
-export const hasSessionPace = (state: AppState): boolean =>
-  hasTyped(state) || (!!experimentHere(state) && !!lessonModelOf(state.run)?.overview)
+export function hasSessionPace(state: AppState): boolean {
+  const model = lessonModelOf(state.run)
+  return hasTyped(state) || (!!experimentHere(state) && !!model && chartKindOf(model) === 'summary')
+}
 
 function sessionKeyframes(state: AppState, { from, to }: Approach): Keyframe[] | null {
   const model = hasSessionPace(state) ? lessonModelOf(state.run) : null

@@ -171,13 +171,13 @@ function partsOf(
   if (!first) return [{ at, end, lookAt: (prefix) => track.lookOf(span, prefix) }]
   const whole = (prefix: number): Look => {
     const stage = latest(stages, prefix) ?? first
-    const { label, alias, tone, brief } = { ...stage, ...stage.whole }
+    const { label, alias, tone, brief, briefest } = { ...stage, ...stage.whole }
     return {
       ...look,
       label,
       alias,
       tone,
-      forms: [label, brief, brief.replace(/ [^✓✗]*/, ' ').trim()],
+      forms: [label, brief, briefest],
     }
   }
   const begin = Math.max(at + 1, moment.model.trace.firstAt(range.from))

@@ -54,7 +54,10 @@ export function burstsOf({ model, show }: Moment, arrows: readonly TiedArrow[]):
   for (const arrow of arrows) {
     const { label, train, tone, dashed } = arrow.item
     const own = arrows.length > 20 ? (train ?? label) : label
-    const name = chartKindOf(model) === 'summary' && isLost(arrow) ? kindName(arrow.item) : own
+    // A build may lose a READ for each of its files, and these share a label.
+    const isOneOfMany =
+      chartKindOf(model) === 'summary' && isLost(arrow) && isInBuild(model, arrow.item)
+    const name = isOneOfMany ? kindName(arrow.item) : own
     // A session's label counts every attempt, because the first may have no room for a label of its own.
     const key = [
       name,
@@ -95,7 +98,8 @@ export function labelOf(
   const sender = namesSenders ? sendersOf(burst) : ''
   const { item } = burst[0] as TiedArrow
   const isUniform = burst.every((each) => each.item.label === item.label)
-  const own = distinctForms(item, others)
+  // A lesson's words tell its messages apart, whereas a scenario has only the labels.
+  const own = distinctForms(item, others, moment.show.plan ? ['subject', 'note'] : ['subject'])
   const names = isUniform ? own : [kindName(item)]
   const [name = ''] = names
   const ofArrows = burst.flatMap((arrow) => arrow.matches)
@@ -106,7 +110,10 @@ export function labelOf(
     const attempts = attemptsIn([...burst.map((each) => each.item), ...repeats])
     const times = attempts > 1 ? ` × ${attempts}` : ''
     const forms = names.map((form) => sender + form + times)
-    return { label: sender + name + times, forms, tone: item.tone, matches }
+    // A stored step may name the label by its first field, to which a release has cut it.
+    const cut = item.name || item.subject
+    const textAlias = cut && !names.includes(cut) ? sender + cut + times : undefined
+    return { label: sender + name + times, forms, textAlias, tone: item.tone, matches }
   }
   // Beside one participant's arrow, “YES × 3” would seem to be three votes of its own.
   const isCounted = burst.length > 1 && burst.every((each) => each.item.node === item.node)

@@ -5,7 +5,7 @@ import { chartKindOf } from '../../../analysis/lesson/chart-kind.ts'
 import type { Item } from '../../../analysis/lesson/model.ts'
 import { latest } from '../../../analysis/lesson/sorted.ts'
 import { laneTracks, messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
-import { countBefore, spansIn } from '../../../analysis/timeline/track.ts'
+import { countBefore, spansIn, withDetail } from '../../../analysis/timeline/track.ts'
 import { count } from '../../../analysis/wording/numbers.ts'
 import { joinWithAnd } from '../../../base/words.ts'
 import { fits } from '../../drawing/picture/text.ts'
@@ -87,7 +87,11 @@ function drawProcessors(plot: Plot, rows: readonly Row[], bottom: number): void 
       for (const { spans } of machineOf(plot.moment.model, node)?.processors() ?? [])
         drawHistogram(plot, spans, y, 6)
   const isIdle = plot.sketch.shapes.length === blank
-  drawNote(plot, isIdle ? 'No events in this range' : 'The bars show busy processors', bottom)
+  drawNote(
+    plot,
+    { label: isIdle ? 'No events in this range' : 'The bars show busy processors' },
+    bottom,
+  )
 }
 
 /**
@@ -142,8 +146,11 @@ function drawSent(plot: Plot, { node, y, edge }: Row): void {
   drawHistogram(plot, sent, y + (edge && edge + 4), edge ? 6 : 14, 'request')
 }
 
-const denseNote = ({ moment }: Plot, sent: number): string =>
-  `${count(sent, 'message')}: ${moment.show.isSaved ? 'too many to draw' : 'zoom in to see each one'}`
+const denseNote = ({ moment }: Plot, sent: number): ReturnType<typeof withDetail> =>
+  withDetail(
+    count(sent, 'message'),
+    moment.show.isSaved ? 'too many to draw' : 'zoom in to see each one',
+  )
 
 /** A multicast that no machine receives has no arrow. Without a note, a member that sends 88 INVITEs would look silent. */
 function noteUndrawn(plot: Plot, messages: readonly Item[], bottom: number): void {
@@ -152,7 +159,7 @@ function noteUndrawn(plot: Plot, messages: readonly Item[], bottom: number): voi
       at < plot.moment.prefix && arrivals.length === 0 && !underWayTo?.length,
   )
   const senders = joinWithAnd([...new Set(undrawn.map(({ node }) => node.name))])
-  const note = `Not drawn: messages from ${senders} that nobody has received`
+  const note = withDetail('Not drawn', `messages from ${senders} that nobody has received`)
   if (undrawn[0]) plot.layers.from(undrawn[0].at, () => drawNote(plot, note, bottom))
 }
 

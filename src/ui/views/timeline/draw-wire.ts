@@ -7,7 +7,7 @@ import { carriedLook } from '../../../analysis/inside/message.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { messagesOf } from '../../../analysis/timeline/lane-tracks.ts'
 import { carriedArrow, transmissionLook } from '../../../analysis/timeline/run-tracks.ts'
-import { spansIn } from '../../../analysis/timeline/track.ts'
+import { spansIn, withDetail } from '../../../analysis/timeline/track.ts'
 import { MOST_SIGNALS } from '../../../analysis/wire/pages.ts'
 import { clipPolygon, clipToMetres, type Polygon } from '../../../analysis/wire/polygons.ts'
 import { acrossNs } from '../../../analysis/wire/signal.ts'
@@ -39,6 +39,7 @@ import {
   AXIS_HEIGHT,
   drawNote,
   drawPlayhead,
+  formsOf,
   LABEL_HEIGHT,
   MARGIN,
   type Plot,
@@ -95,13 +96,14 @@ function withLooks(
     const { open, frame, host, polygons } = signal
     const path = polygons.map((polygon) => outlineOf(plot, y, polygon)).join('')
     if (path === '') return []
-    const { label, tone } = lookOf(whole.whole ?? whole, open, prefix)
+    const look = lookOf(whole.whole ?? whole, open, prefix)
+    const [{ label, tone }, forms] = [look, formsOf(look)]
     const matches = highlights.of(label, host.name)
     const isHidden = hasSubject
       ? matches.length === 0 && !carriedArrow(model, open)
       : isOtherFrame(whole.trace, level, frame)
     const isLabelled = level?.kind === 'frame' ? signal === lastAttempt : !isHidden
-    return { ...signal, path, label, matches, isLabelled, tone: isHidden ? 'muted' : tone }
+    return { ...signal, path, label, forms, matches, isLabelled, tone: isHidden ? 'muted' : tone }
   })
 }
 
@@ -329,7 +331,11 @@ export function drawWire(
   })
   drawPlayhead(plot, top, bottom)
   if (isDense)
-    drawNote(plot, `About ${count(opens.length, 'signal')}: zoom in to see each one`, bottom)
+    drawNote(
+      plot,
+      withDetail(`About ${count(opens.length, 'signal')}`, 'zoom in to see each one'),
+      bottom,
+    )
   if (setup.networks && level?.kind !== 'frame') nameCable(plot, top)
   drawCable(plot, y)
   for (const [states] of rows) labelInside(plot, states)

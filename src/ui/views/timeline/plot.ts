@@ -240,9 +240,12 @@ export function drawPlayhead(
   })
 }
 
-/** A label, then its shorter forms: `ACCEPT(ballot=1)` becomes `ACCEPT`, and `timer: election` becomes `timer`. */
-export const formsOf = ({ label, forms }: Pick<Look, 'label' | 'forms'>): readonly string[] =>
-  forms ?? [...new Set([label, label.replace(/\(.*\)/s, ''), label.split(/: | · /)[0] ?? label])]
+/** A label, and then its shorter forms if it has any. */
+export const formsOf = ({
+  label,
+  forms,
+  shorter = [],
+}: Pick<Look, 'label' | 'forms' | 'shorter'>): readonly string[] => forms ?? [label, ...shorter]
 
 export const HEAD_COST = 3
 
@@ -262,14 +265,23 @@ export function costOf({ arrows }: Plot, box: Box, own: readonly Point[]): numbe
   }, 0)
 }
 
-export type Label = Pick<Look, 'label' | 'tone' | 'forms'> & {
+export type Label = Pick<Look, 'label' | 'tone' | 'forms' | 'shorter'> & {
+  /** Another name for the written text, for a highlight that finds nothing else. */
+  readonly textAlias?: string | undefined
   readonly matches?: readonly string[]
 }
 
 /** Writes the longest form of a label that fits the box. */
 export function writeLabel(sketch: Sketch, box: Box, look: Label): void {
   const text = formsOf(look).find((form) => textWidth(form, box.height - 5) + 7 <= box.width)
-  if (text) sketch.label(box, text, look.tone, look.matches)
+  if (text)
+    sketch.label(
+      box,
+      text,
+      look.tone,
+      look.matches,
+      look.textAlias ? { alias: look.textAlias } : {},
+    )
 }
 
 export function placeLabel(...[plot, look, places]: Parameters<typeof findPlace>): Box | undefined {
@@ -314,9 +326,9 @@ export function findPlace(
 }
 
 /** Says why no events are drawn. */
-export function drawNote(plot: Plot, label: string, bottom: number): void {
-  plot.sketch.say(label)
-  placeLabel(plot, { label, tone: 'muted' }, () =>
+export function drawNote(plot: Plot, note: Pick<Look, 'label' | 'shorter'>, bottom: number): void {
+  plot.sketch.say(note.label)
+  placeLabel(plot, { ...note, tone: 'muted' }, () =>
     [1, 2, 3].map((line) => [plot.right, bottom - line * LABEL_HEIGHT + 9]),
   )
 }

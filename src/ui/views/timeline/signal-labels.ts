@@ -7,7 +7,7 @@ import type { Look } from '../../../analysis/timeline/track.ts'
 import type { WireSignal } from '../../../analysis/wire/signals.ts'
 import { count, moment as timeText } from '../../../analysis/wording/numbers.ts'
 import { type Box, boxAround, type Point } from '../../drawing/picture/sketch.ts'
-import { formsOf, LABEL_HEIGHT, type Plot, placeLabel } from './plot.ts'
+import { LABEL_HEIGHT, type Plot, placeLabel } from './plot.ts'
 
 export const MOST_LABELLED = 40
 const MOST_NAMES = 3
@@ -15,6 +15,7 @@ const MOST_NAMES = 3
 const BURST_WIDTH = 90
 
 export interface DrawnSignal extends WireSignal, Pick<Look, 'label' | 'tone'> {
+  readonly forms: readonly string[]
   readonly path: string
   readonly matches: readonly string[]
   readonly isLabelled: boolean
@@ -66,10 +67,9 @@ function labelBurst(
   { y, above, below }: TapRoom,
 ): Box | undefined {
   const { x, past } = plot
-  const [{ host, label, tone, matches: ofName, from }] = burst
+  const [{ host, label, forms: short, tone, matches: ofName, from }] = burst
   const start = x(Math.max(from, past.from))
   const end = x(Math.min(past.to, Math.max(...burst.map(({ to }) => to))))
-  const short = formsOf({ label })
   // Without their count, separate frames to several machines would read as one multicast.
   const times = burst.length > 1 && receivers.length > 1 ? ` × ${burst.length}` : ''
   const named = short.map(

@@ -1,4 +1,5 @@
 // Compares the Timeline of a small scenario with the messages of its run.
+
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { subjectOf } from '../../../analysis/lesson/why-subject.ts'
@@ -13,6 +14,7 @@ import { explainedRun } from '../../../testing/experiments/experiments.ts'
 import { pageUser } from '../../../testing/page/page-user.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import { loadLessonModel } from '../../drawing/picture/load-model.ts'
+import { overlap } from '../../drawing/picture/sketch.ts'
 import { linkedViewpoint } from '../../store/links/viewpoint.ts'
 import { pictureOfNewStep } from '../../store/pictures/chart.ts'
 import { pictureRuns } from '../../store/pictures/step-focus.ts'
@@ -204,4 +206,29 @@ test('two multicasts are told apart by their texts, also on a phone', async () =
     expect(texts).toEqual(expect.arrayContaining(['add 100', 'interest']))
     expect(texts).not.toContain('SEND')
   }
+})
+
+test('a stored highlight of SEND marks a multicast although its label is no longer cut to that', async () => {
+  const model = await modelOf([
+    '40ms:type:W1:group join workers P1 P2',
+    '200ms:type:W1:group send -a workers add 100',
+  ])
+  const cursor = { time: model.trace.simulatedNs, ordinal: -1 }
+  const runs = [{ model, cursor, step: { to: cursor, highlight: ['SEND'] } }]
+  const settings = { tab: 'timeline', timeRange: null, unfolded: [] }
+  const [{ sketch }] = timelineScenes()(runs, BOXES.phone, settings).panels
+  const label = sketch.shapes.find(({ text }) => text?.endsWith('add 100'))
+  expect(sketch.highlights.filter(({ box }) => overlap(box, label.box))).toHaveLength(1)
+})
+
+test('lost READs of different files do not share a label', async () => {
+  const model = await modelOf([
+    '40ms:type:W1:cat main.c',
+    '40ms:type:W2:cat eval.c',
+    '300ms:isolate:W1,W2',
+    '310ms:type:W1:cat main.c',
+    '310ms:type:W2:cat eval.c',
+  ])
+  const lost = drawn(model, BOXES.laptop).texts.filter((text) => /READ.* × /.test(text))
+  expect(lost).toEqual(['READ main.c × 6', 'READ eval.c × 6'])
 })

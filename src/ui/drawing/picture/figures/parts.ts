@@ -76,7 +76,7 @@ export function drawHeading(
   tone: Tone = 'muted',
   bold = true,
 ): void {
-  sketch.label(place, text, live.isDown(text) ? 'loss' : tone, highlights.ofName(text), bold)
+  sketch.label(place, text, live.isDown(text) ? 'loss' : tone, highlights.ofName(text), { bold })
   live.place(text, { ...place, x: place.x + 3, width: place.width - 6 })
 }
 

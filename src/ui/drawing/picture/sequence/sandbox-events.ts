@@ -1,5 +1,6 @@
 /** Folds each run of repeats in a sandbox's Diagram into one band. */
 
+import { seriesOf } from '../../../../analysis/lesson/message-fields.ts'
 import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
 import { sentenceMatcher } from '../../../../analysis/sandbox/named-events.ts'
 import { partiesOf } from '../../../../analysis/sandbox/repeats.ts'
@@ -58,7 +59,7 @@ const roundsOf = cached((repeats: readonly Item[]): RecordIndex[] => {
   for (const item of repeats) {
     hasMessage ||= item.type === 'message'
     if (hasMessage && item.type !== 'message') continue
-    const kind = `${partiesOf(item)} ${item.label.replace(/\d+/g, '')}`
+    const kind = `${partiesOf(item)} ${seriesOf(item)}`
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
     if (count > rounds.length) rounds.push(item.at)

@@ -21,6 +21,9 @@ function isParallel({ trace }: Moment['model'], earlier: Flight, later: Flight):
   return second.request === undefined || second.request < earlier.arrival
 }
 
+const carriesOnlyNumber = ({ name, subject, value = '', note }: Flight['item']): boolean =>
+  !!name && !subject && !note && /^\d+$/.test(value)
+
 /** The text of each arrow that has arrived or failed, such as `2. FORWARD`. */
 export function arrowTexts(
   { model, step, show, figures }: Pick<Moment, 'model' | 'step' | 'show' | 'figures'>,
@@ -40,7 +43,7 @@ export function arrowTexts(
     figures?.[0] &&
     !figures.includes('sequence')
   // In `3. ELECTION 4`, a reader could not tell which number the message carries.
-  const carriesNumber = arrows.some(({ item }) => /^\S+ \d+$/.test(item.label))
+  const carriesNumber = arrows.some(({ item }) => carriesOnlyNumber(item))
   const numberOf = (i: number): string =>
     isAlone && !carriesNumber && rounds.length > 1 ? `${i + 1}. ` : ''
   return new Map(

@@ -1,6 +1,6 @@
 /** The arrows of a sandbox's Timeline. Repeats, such as heartbeats, are faint lines behind those that bring something new. */
 import { fateOf, signedArrivals } from '../../../../analysis/lesson/cable.ts'
-import { labelForms } from '../../../../analysis/lesson/message-fields.ts'
+import { distinctForms, labelForms } from '../../../../analysis/lesson/message-fields.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
 import { progressAt } from '../../../../analysis/sandbox/progress.ts'
 import { routineOf } from '../../../../analysis/sandbox/routine.ts'
@@ -93,6 +93,14 @@ function placeOnArrow(rays: readonly Ray[], width: number): Box[] {
     : []
 }
 
+/** A scenario would rather have a wide label than one that is the same for different messages. */
+function textOf({ moment }: Plot, item: Item, others: readonly Item[]): string | undefined {
+  const fits = (form: string): boolean => textWidth(form, 13) <= WIDEST_LABEL
+  if (!moment.show.plan || fits(item.label)) return labelForms(item).find(fits)
+  const forms = distinctForms(item, others, ['subject', 'note'])
+  return forms.find(fits) ?? forms.at(-1)
+}
+
 /**
  * A label stands before its arrow, beside the sender's row, or else on it. It gives way only to earlier labels, and so
  * it never moves.
@@ -102,11 +110,12 @@ function placeOnArrow(rays: readonly Ray[], width: number): Box[] {
 function labelsOf(plot: Plot, arrows: readonly Arrow[], rows: readonly Row[]): Map<Item, Box> {
   const placed: { text: string; box: Box }[] = []
   const boxes = new Map<Item, Box>()
+  const items = arrows.map(({ item }) => item)
   for (const [n, { item, rays }] of arrows.entries()) {
     const i = rows.findIndex(({ node }) => node === item.node)
     const others = rows.filter(({ node }) => item.arrivals.some(({ to }) => to === node))
     const { y, edge, height } = rows[i] as Row
-    const text = labelForms(item).find((form) => textWidth(form, 13) <= WIDEST_LABEL)
+    const text = textOf(plot, item, items)
     if (!text || height - 2 * edge < LABEL_HEIGHT - 6) continue
     const [start, width] = [plot.x(plot.moment.model.trace.time(item.at)), textWidth(text, 13) + 8]
     const sides = [...new Set(others.map((row) => Math.sign(row.y - y)))]
