@@ -171,7 +171,7 @@ test('a copied page draws the messages that its caption tells, beside the stage'
   const user = await lessonOfFailover()
   const rows = await user.rows()
   for (const [index, messages] of [
-    [4, ['S1 sends FORWARD(view 1) to S2']],
+    [4, ['S1 sends FORWARD(view 1) / x = 1 to S2']],
     [6, ['S2 sends STATE(x = 1) to S3']],
     [8, ['C2 sends GET VIEW to V', 'S2 sends FORWARD(view 2) to S3']],
   ]) {
