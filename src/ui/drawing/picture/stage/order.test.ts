@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
+import { parseLabel } from '../../../../analysis/lesson/message-fields.ts'
 import { arrowTexts } from './order.ts'
 
 const model = { trace: { time: (record) => record } }
 const ALONE = { model, step: {}, show: {}, figures: ['topology'] }
 const arrow = (label, from, to, at, arrival, more = {}) => ({
-  item: { label, node: from, at, ...more },
+  item: { ...parseLabel(label), node: from, at, ...more },
   to: { node: to },
   arrival,
 })
