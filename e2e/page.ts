@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { AxeBuilder } from '@axe-core/playwright'
-import { expect, type Locator, type Page, type Request } from '@playwright/test'
+import { expect, type Locator, type Page, type Request, type Route } from '@playwright/test'
 import { fixturePath } from '../src/testing/fixtures/scenarios.ts'
 import { pressNext } from './lessons/press-next.ts'
 import { test as base } from './tab.ts'
@@ -33,13 +33,17 @@ function onLostRequest(page: Page, report: (request: Request) => void): void {
   })
 }
 
-/** Holds back the matching files. The result lets them pass. */
-export async function holdBack(page: Page, pattern: RegExp): Promise<() => void> {
+/** Holds back the matching files. The result lets them pass, or ends them in another way. */
+export async function holdBack(
+  page: Page,
+  pattern: RegExp,
+  end = (route: Route): Promise<void> => route.continue(),
+): Promise<() => void> {
   let release = (): void => {}
   const released = new Promise<void>((resolve) => {
     release = resolve
   })
-  await page.route(pattern, (route) => released.then(() => route.continue()))
+  await page.route(pattern, (route) => released.then(() => end(route)))
   return release
 }
 

@@ -16,7 +16,11 @@ const ANSWER = linkToPage(ID, 'end', { isAnswer: true })
 test.use({ reducedMotion: 'reduce' })
 
 /** Opens an address while all bundles are held back. The result lets them pass. */
-async function openEarly(page: Page, address: string): Promise<() => void> {
+async function openEarly(
+  page: Page,
+  address: string,
+  end?: Parameters<typeof holdBack>[2],
+): Promise<() => void> {
   // A locator looks only into an open shadow root.
   await page.addInitScript(() => {
     const attach = Element.prototype.attachShadow
@@ -24,7 +28,7 @@ async function openEarly(page: Page, address: string): Promise<() => void> {
       return attach.call(this, { mode: 'open' })
     }
   })
-  const release = await holdBack(page, /\.js$/)
+  const release = await holdBack(page, /\.js$/, end)
   await page.goto(`./${address}`, { waitUntil: 'commit' })
   return release
 }
@@ -188,20 +192,42 @@ for (const [name, press] of [
     await expect(app.story.getByText('Step 4 of 9')).toBeVisible()
   })
 
-test('a choice on a still is kept, and Reveal judges it', async ({ app, page }) => {
-  const release = await openEarly(page, QUESTION)
-  await page.locator('.still .choice').first().click()
-  await page.locator('.still .next').click()
+for (const [name, choose] of [
+  ['a click', (page: Page) => page.locator('.still .choice').first().click()],
+  ['a number key', (page: Page) => page.keyboard.press('1')],
+] as const)
+  test(`a choice by ${name} on a still is kept, and Reveal judges it`, async ({ app, page }) => {
+    const release = await openEarly(page, QUESTION)
+    await expect(page.locator('.still-screen')).toBeVisible()
+    await choose(page)
+    await expect(page.locator('.still .choice').first()).toHaveClass(/mine/)
+    await page.locator('.still .next').click()
+    release()
+    await expect(app.story.getByRole('button', { name: /^1.*wrong$/ })).toBeVisible()
+  })
+
+test('a still stays readable if the download fails, and offers to reload', async ({
+  app,
+  page,
+}) => {
+  const release = await openEarly(page, STEP, (route) => route.abort())
+  await expect(page.locator('.still-screen')).toBeVisible()
   release()
-  await expect(app.story.getByRole('button', { name: /^1.*wrong$/ })).toBeVisible()
+  await expect(page.locator('.still').getByText('could not be loaded')).toBeVisible()
+  await expect(page.locator('.still').getByText('Step 3 of 9')).toBeVisible()
+  await page.unrouteAll()
+  await page.locator('.still').getByText('Reload').click()
+  await app.settled()
 })
 
-test('a still gives way to the notice that a bundle is lost', async ({ page }) => {
+test('a still that reports a lost bundle gives way to the keyboard', async ({ page }) => {
   const release = await openEarly(page, STEP)
   await expect(page.locator('.still-screen')).toBeVisible()
   await page.route(/\/runtime-[\w-]{8}\.js$/, (route) => route.abort())
   release()
-  await expect(page.getByText('could not be loaded')).toBeVisible()
+  await expect(page.getByText('The lesson player could not be loaded')).toBeAttached()
+  await expect(page.locator('.still').getByText('could not be loaded')).toBeVisible()
+  await page.keyboard.press('Tab')
   await expect(page.locator('.still')).toHaveCount(0)
 })
 

@@ -5,7 +5,8 @@
  */
 import { firstTheme } from '../../store/first-theme.ts'
 import { scenarioIn } from '../../store/links/plain-links.ts'
-import { wasPresenting } from '../../store/memory.ts'
+import { readPreference, wasPresenting } from '../../store/memory.ts'
+import { characterOf, digitUnderSign, isBrowserShortcut } from '../keyboard/key-character.ts'
 import { type StillIndex, stillFile, stillKey } from './still-file.ts'
 
 /** A stored site has no stills. An embed, a reload, a presentation and a link from a page of text may each begin with another screen. */
@@ -35,15 +36,18 @@ function addStyleSheet(root: ShadowRoot, href: string): Promise<unknown> {
 /** Notes on the host what the reader does, for use-handover.ts. */
 function keepActions(host: HTMLElement, screen: Element): void {
   const pressNext = (): void => {
-    host.dataset.next = ''
-    screen.setAttribute('data-next', '')
+    if ('failed' in host.dataset) location.reload()
+    else host.dataset.next = ''
   }
   screen.querySelector('.next')?.addEventListener('click', pressNext)
-  // Once the live page listens, it takes the key and keeps it itself.
+  const choices = screen.querySelectorAll<HTMLElement>('.choice[aria-disabled="false"]')
   addEventListener('keydown', (event) => {
+    if (!host.isConnected || isBrowserShortcut(event)) return
+    // Once the live page listens, it takes this key and keeps it itself.
     if (event.key === 'PageDown') setTimeout(() => event.defaultPrevented || pressNext())
+    if (readPreference('single-keys') !== 'off')
+      choices[Number(digitUnderSign(event) ?? characterOf(event)) - 1]?.click()
   })
-  const choices = screen.querySelectorAll('.choice[aria-disabled="false"]')
   for (const [i, choice] of choices.entries())
     choice.addEventListener('click', () => {
       host.dataset.choice = String(i)
@@ -77,15 +81,28 @@ async function fill(host: HTMLElement, styles: readonly string[]): Promise<void>
   screen.querySelector('.choice.right')?.scrollIntoView({ block: 'nearest' })
 }
 
-/** The still must not hide another screen, another link's page, a notice, or the advice for a page that cannot start. */
+/**
+ * The still must not hide another screen, another link's page, a notice, or the advice for a page that cannot start.
+ * After a failed download, however, it is all that there is to read, so it stays and reports the failure itself.
+ */
 function giveWay(host: HTMLElement): void {
+  const hidesNews = (): boolean =>
+    !document.querySelector('.opening, .story-panel') ||
+    document.querySelector('.failure, .notice, .old-browser') !== null
   const changes = new MutationObserver(() => {
-    const isOpening = document.querySelector('.opening, .story-panel')
-    if (!isOpening || document.querySelector('.failure, .notice, .old-browser')) host.remove()
+    if (!('failed' in host.dataset) && hidesNews()) host.remove()
     if (!host.isConnected) changes.disconnect()
   })
   changes.observe(document.body, { childList: true, subtree: true })
-  for (const type of ['hashchange', 'error']) addEventListener(type, () => host.remove(), true)
+  addEventListener('hashchange', () => host.remove())
+  // The focus must not move through controls that lie under the still.
+  addEventListener('keydown', ({ key }) => key === 'Tab' && hidesNews() && host.remove())
+  const onError = ({ target }: Event): void => {
+    if (target === window) host.remove()
+    else if (target instanceof HTMLScriptElement || target instanceof HTMLLinkElement)
+      host.dataset.failed = ''
+  }
+  addEventListener('error', onError, true)
 }
 
 export function showStill({ keys, styles }: StillIndex): void {

@@ -12,6 +12,7 @@ import { introducesRules } from '../../lesson/story/skip-rules.tsx'
 import { Step } from '../../lesson/story/step.tsx'
 import { useSideTerminals, useTerminalTab } from '../../lesson/story/system-panels.tsx'
 import { useApp } from '../../store/context.ts'
+import { RELOAD } from '../../store/load-failure.ts'
 import { answerHere, isAtTakeaway } from '../../store/modes/mode.ts'
 import { phonePartHere } from '../../store/pictures/phone-part.ts'
 import { pictureRuns } from '../../store/pictures/step-focus.ts'
@@ -98,11 +99,13 @@ export function StillScreen({ media }: { readonly media: string }): ReactElement
         </div>
         <div className="foot step-buttons">
           <p className="still-status">
-            <span>Loading the simulator…</span>
-            <span>{next} will follow once it has loaded…</span>
+            <span className="if-loading">Loading the simulator…</span>
+            <span className="if-pressed">{next} will follow once it has loaded…</span>
+            <span className="if-failed">The simulator could not be loaded.</span>
           </p>
           <Button look="solid" className="next">
-            {next}
+            <span className="unless-failed">{next}</span>
+            <span className="if-failed">{RELOAD.label}</span>
           </Button>
         </div>
         {isPhone ? null : <div className="pane-buttons" />}
