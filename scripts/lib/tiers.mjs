@@ -98,6 +98,7 @@ export const SLOW = [
   'src/ui/drawing/picture/words/',
   'src/ui/experimenting/act/session-commands.',
   'src/ui/experimenting/parameters/',
+  'src/ui/lesson/course/invitations.',
   'src/ui/experimenting/sandbox/column.',
   'src/ui/experimenting/sandbox/resting.',
   'src/ui/experimenting/what-if/window-places.',

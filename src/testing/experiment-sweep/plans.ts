@@ -63,7 +63,15 @@ function suggested({ baseline, picture }: Place, suggestion: Suggestion): RunInp
   if ('set' in suggestion)
     return { ...inputs, parameters: { ...inputs.parameters, ...suggestion.set } }
   if ('scene' in suggestion || suggestion.action === 'type') return null
-  const { label: _label, when: _when, at, restartMs, needs, ...fault } = suggestion
+  const {
+    label: _label,
+    when: _when,
+    notBefore: _step,
+    at,
+    restartMs,
+    needs,
+    ...fault
+  } = suggestion
   const time = Math.round(((at && stepCursors(model.trace, [{ at }])[0]) || picture.to).time)
   const restart = {
     time: time + (restartMs ?? 0) * NS_PER_MS,

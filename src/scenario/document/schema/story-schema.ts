@@ -254,6 +254,10 @@ export const outcome = objectOf({
 const suggestionBase = {
   label: required(label, 'The text on the button.'),
   when: optional(list(condition, 8, 1), 'The button is offered only if these hold.'),
+  notBefore: optional(
+    kebab,
+    'The id of a step whose terms its result uses, or whose question it answers. The short course offers it on no earlier step.',
+  ),
 }
 /** A suggested change of parameters, or a fault. */
 export const suggestion = variant(

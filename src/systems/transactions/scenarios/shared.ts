@@ -57,7 +57,7 @@ export const recoveryOutcomes: readonly Outcome[] = [
   outcome('A missing vote aborts the transaction', {
     when: [{ occurs: { kind: 'decided', entity: 'C/T*', after: C_TIMES_OUT } }, NO_COMMIT],
     witness: { ...LAST_DECISION, where: { source: 'coordinator' } },
-    text: 'C times out before it has every vote. It has not reached the **commit point**, so it may still abort, and no update takes effect.',
+    text: 'C times out before it has every vote. It has not decided to commit, so it may still abort, and no update takes effect.',
   }),
 ]
 

@@ -12,23 +12,33 @@ import { QuestionList } from '../../experimenting/sandbox/questions.tsx'
 import type { AppState } from '../../store/app-state.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
 import { leftExperiment, returnToExperiment } from '../../store/modes/experiment.ts'
-import { experimentHere } from '../../store/modes/mode.ts'
+import { experimentHere, isAtTakeaway, placeOf } from '../../store/modes/mode.ts'
 import { otherUsersQuestions, sessionQuestions } from '../../store/modes/sandbox-answer.ts'
 import { sceneHere } from '../../store/modes/shell.ts'
 import { hasStory, showsCode } from '../../store/scenario.ts'
 import { openingCommand } from '../../store/story/opening-command.ts'
 import { isAsking } from '../../store/story/questions.ts'
-import { stepHere } from '../../store/story/steps.ts'
+import { stepHere, storyOf } from '../../store/story/steps.ts'
 import { hasMakefile, Makefiles } from './makefiles.tsx'
 import { sliderHere } from './step-slider.tsx'
 
 const MOST_BESIDE_CAPTION = 3
 
+/** A reader of the course meets the steps in order. A teacher may choose to run ahead. */
+function isTooEarly(state: AppState, { notBefore }: Suggestion): boolean {
+  const { document, nextCoursePage } = state
+  if (!document || nextCoursePage === null || placeOf(state) !== 'lesson') return false
+  const indexOf = (id?: string): number => document.story.findIndex((step) => step.id === id)
+  return !isAtTakeaway(state) && indexOf(storyOf(state)[state.pinned]?.id) < indexOf(notBefore)
+}
+
 /** Those that apply to the run on screen, and would change it. */
-function applicable({ document, run }: AppState, all: readonly Suggestion[] = []): Suggestion[] {
+function applicable(state: AppState, all: readonly Suggestion[] = []): Suggestion[] {
+  const { document, run } = state
   if (!document || !run || all.length === 0) return []
   const values = valuesOf(document, run.inputs.parameters)
   return all
+    .filter((each) => !isTooEarly(state, each))
     .filter(({ when = [] }) => when.every((condition) => holds(condition, values)))
     .filter(
       (each) =>

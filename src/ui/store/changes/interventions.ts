@@ -96,7 +96,15 @@ export function applySuggestion(store: StoreApi<Store>, suggestion: Suggestion):
   const state = store.getState()
   if ('set' in suggestion) return tryParameters(store, suggestion.set)
   if ('scene' in suggestion) return playScene(store, suggestion)
-  const { label: _label, when: _when, at, restartMs, needs, ...fault } = suggestion
+  const {
+    label: _label,
+    when: _when,
+    notBefore: _step,
+    at,
+    restartMs,
+    needs,
+    ...fault
+  } = suggestion
   const cursor = cursorOf(state, at) ?? state.cursor
   if (fault.text !== undefined && !isCall(fault))
     return typeAtCursor(store, fault.target, fault.text, undefined, cursor)

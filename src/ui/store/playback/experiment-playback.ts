@@ -142,8 +142,10 @@ export function pageExperiment(store: StoreApi<Store>, direction: 1 | -1): boole
   const steps = explanationHere(state)?.steps ?? []
   const step = steps[experimentIndex(state)]
   if (!step) return false
-  // A press that skips the animation must not also skip the text.
-  if (direction > 0 && state.approach && compareCursors(state.cursor, step.picture.to) < 0) {
+  // A press that skips the animation must not also skip the text, or a class's chance to predict. A mere title stays in the list.
+  const isWorthStop = step.kind === 'result' || step.text !== '' || state.presenting
+  const isOnWay = state.approach && compareCursors(state.cursor, step.picture.to) < 0
+  if (direction > 0 && isOnWay && isWorthStop) {
     finishApproach(store)
     return true
   }

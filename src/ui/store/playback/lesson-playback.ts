@@ -9,6 +9,7 @@ import { countWhile } from '../../../base/search.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { Approach, AppState, EventScale, Store } from '../app-state.ts'
+import { experimentStep } from '../changes/experiment.ts'
 import { hasTyped, isChangedHere } from '../changes/faults.ts'
 import { go, updateMode } from '../modes/go.ts'
 import { answerHere, experimentHere, isClocked, STORY } from '../modes/mode.ts'
@@ -120,8 +121,12 @@ function sessionKeyframes(state: AppState, { from, to }: Approach): Keyframe[] |
   if (!model) return null
   const { changesNs, secondsAt } = sessionPaceOf(model)
   const between = changesNs.filter((time) => from.time < time && time < to.time)
+  // The pace leaves time for every message, which would be spent on machines that an author's picture leaves out.
+  const omitsMachines = !hasTyped(state) && experimentStep(state)?.picture.show?.machines
+  const seconds = secondsAt(to.time) - secondsAt(from.time)
+  const share = omitsMachines ? Math.min(1, LONGEST_APPROACH_S / seconds) : 1
   return [from, ...between.map((time) => ({ time, ordinal: -1 })), to].map((cursor) => ({
-    second: secondsAt(cursor.time) - secondsAt(from.time),
+    second: share * (secondsAt(cursor.time) - secondsAt(from.time)),
     cursor,
   }))
 }

@@ -70,7 +70,7 @@ export const lesson: Lesson = {
         { sentence: 'R2 delivers', at: delivers('R4', 'A1'), highlight: ['220'] },
       ],
       keywords: { A1: 'DATA A1', B1: 'DATA B1' },
-      suggestions: [{ label: 'Order the messages', set: { ordering: 'pb' } }],
+      suggestions: [{ label: 'Order the messages', notBefore: 'request', set: { ordering: 'pb' } }],
     }),
     step('request', 'Senders go through a sequencer', {
       aliases: ['to-one', 'to-all', 'own-letter', 'by-size'],
@@ -98,9 +98,16 @@ export const lesson: Lesson = {
       keywords: { A1: 'REQUEST A1', B1: 'REQUEST B1' },
       invariants: ['prefix-logs'],
       suggestions: [
-        { label: 'Crash the sequencer', action: 'crash', target: 'R1', at: { ms: 40 } },
+        {
+          label: 'Crash the sequencer',
+          notBefore: 'elected',
+          action: 'crash',
+          target: 'R1',
+          at: { ms: 40 },
+        },
         {
           label: 'Partition R1 from the rest',
+          notBefore: 'elected',
           action: 'cut',
           target: 'cable',
           amount: 65,

@@ -78,7 +78,7 @@ export const lesson: Lesson = {
         { sentence: 'P2 is cut', at: { ...DECIDES, nth: 2 } },
       ],
       keywords: { 'cut off': 'partition' },
-      suggestions: [{ label: 'Require a majority', set: { quorum: '2' } }],
+      suggestions: [{ label: 'Require a majority', notBefore: 'accept', set: { quorum: '2' } }],
     }),
     step('prepare', 'Phase 1: collect promises', {
       run: 'clean',
@@ -280,7 +280,7 @@ export const lesson: Lesson = {
           { never: { kind: 'isolationEnded' } },
         ],
         witness: { ...DECIDES, after },
-        text: 'The other two are still a majority, and one value is chosen. Unlike two-phase commit, Paxos does not depend on any single machine.',
+        text: 'The other two are still a majority, and they settle on one value. Unlike two-phase commit, Paxos does not depend on any single machine.',
         lesson: 'coordinator-in-doubt',
       }),
     ),

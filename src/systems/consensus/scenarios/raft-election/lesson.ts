@@ -37,7 +37,9 @@ export const lesson: Lesson = {
       text: '**Raft** keeps the same data on several servers, so that a service survives crashes. It needs one leader to order the updates, but every server starts as a **follower**.\n\nEach ring is a timer, set to a random **election timeout** of 150 to 300 ms. No leader speaks, so the timers run down. S2’s timer will run out first.',
       ties: [{ sentence: 'S2’s timer', at: { ms: 150 }, highlight: ['S2'] }],
       keywords: { timer: 'timeout' },
-      suggestions: [{ label: 'Make the timeouts equal', set: { randomTimeouts: 'off' } }],
+      suggestions: [
+        { label: 'Make the timeouts equal', notBefore: 'split', set: { randomTimeouts: 'off' } },
+      ],
     }),
     step('candidate', 'The first to time out asks for votes', {
       run: 'clean',
@@ -48,7 +50,9 @@ export const lesson: Lesson = {
       text: 'A server whose timer runs out starts an election, and raises its **term** number. S2 becomes a **candidate** in term 1, and votes for itself.\n\nS2 sends RequestVote to the others.',
       ties: [{ sentence: 'S2 becomes', at: handled('S2', 'timeout') }],
       keywords: { timer: 'timeout', candidate: 'S2: standing', RequestVote: 'RequestVote*' },
-      suggestions: [{ label: 'Crash the candidate', action: 'crash', target: 'S2' }],
+      suggestions: [
+        { label: 'Crash the candidate', notBefore: 'split', action: 'crash', target: 'S2' },
+      ],
     }),
     step('election', 'A majority elects the candidate', {
       run: 'clean',

@@ -238,7 +238,13 @@ export const lesson: Lesson = {
   ],
   invariants: ['state_machine_safety', 'leader_completeness', 'linearizability', 'progress'],
   suggestions: [
-    { label: 'Crash S1 before it replies', action: 'crash', target: 'S1', at: { ms: 55 } },
+    {
+      label: 'Crash S1 before it replies',
+      notBefore: 'restriction',
+      action: 'crash',
+      target: 'S1',
+      at: { ms: 55 },
+    },
     { label: 'Crash the follower S3', action: 'crash', target: 'S3' },
   ],
   outcomes: [

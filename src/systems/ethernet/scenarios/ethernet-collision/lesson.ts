@@ -54,13 +54,10 @@ export const lesson: Lesson = {
       ],
       keywords: { 'S1’s signal': 'frame from S1', 'collision detection': 'collision detected' },
     }),
-    step('news', 'S1 detects the collision too', {
+    step.withoutButtons('news', 'S1 detects the collision too', {
       run: 'standard',
       at: collision('S1'),
       text: 'S2 stops, and will try again after a random wait, its backoff, which here is zero. Its signal is still on its way to S1.\n\nS1 detects the collision after a whole **round trip**, and only because it is still sending.',
-      suggestions: [
-        { label: 'Send frames of only 8 bytes', set: { padding: 'off', frameBytes: 8 } },
-      ],
       ties: [
         { sentence: 'S1 detects', at: collision('S1'), highlight: ['S1: collision detected'] },
       ],
@@ -80,7 +77,11 @@ export const lesson: Lesson = {
       at: accepted('S1'),
       text: 'The third rule is **exponential backoff**: wait 0 or 1 slots of 51 µs, at random. Each further collision doubles that range, up to 0–1,023.\n\nBack on the short cable, S2 draws 0 and sends once the cable is quiet.\n\nS1 draws 1, then hears S2 and defers. Both frames are received.',
       note: 'A **slot** is the time for 512 bits, and covers a round trip on the largest network that the standard allows. On such a network, a station that draws a later slot hears the earlier one in time, and defers.\n\nWhy double the range? No station knows how many others are competing. A small range wastes little time when there are few, and each further collision suggests that there are more.',
-      suggestions: [{ label: 'Add a third station', set: { stations: 3 } }, CRASH_S2],
+      suggestions: [
+        { label: 'Add a third station', set: { stations: 3 } },
+        CRASH_S2,
+        { label: 'Send frames of only 8 bytes', set: { padding: 'off', frameBytes: 8 } },
+      ],
       historyFrom: START,
       from: collision('S1'),
       ties: [

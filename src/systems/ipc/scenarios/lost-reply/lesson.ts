@@ -265,6 +265,7 @@ export const lesson: Lesson = {
     },
     {
       label: 'Make the request idempotent',
+      notBefore: 'duplicate',
       set: { operation: 'idempotent' },
       when: [is('duplicateTable', 'off'), is('operation', 'not')],
     },

@@ -203,7 +203,7 @@ class Builder {
         job.attempt++
         yield* Because(
           `retries ${board.graph.files[job.file]?.name}`,
-          'the lost program can no longer commit anything',
+          'the lost program can no longer save anything',
           Rule.retry,
         )
       } else if (status === 0 || job.lines[0]?.prefix.includes('-')) {

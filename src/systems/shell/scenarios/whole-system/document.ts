@@ -28,7 +28,12 @@ import { PROJECT } from './project.ts'
 const SECOND_SITE: readonly Condition[] = [above('remoteServers', 0)]
 /** Other users take the place of the tour. */
 const ALONE = is('otherUsers', 'off')
-const REPLICATED: readonly Condition[] = [ON_TOUR, ALONE, atLeast('fileServers', 3)]
+const F1_CRASHES: readonly Condition[] = [
+  ON_TOUR,
+  ALONE,
+  atLeast('fileServers', 3),
+  is('serverCrash', 'on'),
+]
 const runServers = { processes: 'placement' }
 const managers = { processes: 'host' }
 const dirtyKBps = parameter('dirtyKBps')
@@ -145,8 +150,8 @@ export const wholeSystem = scenarioDocument({
     scripted(1500, 'W2', 'cat note', ALONE, atLeast('workstations', 2)),
     scripted(1600, 'W1', 'lpr note', ALONE, atLeast('printers', 1)),
     scripted(2000, 'W1', 'make -j4', ALONE),
-    { timeMs: 3200, action: 'crash', target: 'F1', when: REPLICATED },
-    { timeMs: 9000, action: 'reboot', target: 'F1', when: REPLICATED },
+    { timeMs: 3200, action: 'crash', target: 'F1', when: F1_CRASHES },
+    { timeMs: 9000, action: 'reboot', target: 'F1', when: F1_CRASHES },
   ],
   until: { quiescent: true },
   checks: [

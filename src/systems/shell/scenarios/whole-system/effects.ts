@@ -44,6 +44,18 @@ export const effects: readonly Effect[] = [
     'Simulated users take the place of the lesson’s commands. Their commands are counted apart from yours.',
   ),
   whenSet(
+    'serverCrash',
+    'off',
+    [falls('scriptMs')],
+    'F1 keeps running, so no compiler has to wait for it in vain.',
+  ),
+  whenSet(
+    'serverCrash',
+    'on',
+    [rises('scriptMs')],
+    'F1 crashes during the build. Its silence is noticed only by a timeout, which takes time.',
+  ),
+  whenSet(
     'tour',
     'off',
     [falls('commandsRun')],

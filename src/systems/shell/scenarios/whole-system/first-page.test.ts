@@ -5,7 +5,8 @@ import { testPage } from '../../../../testing/page/page.ts'
 import { pageUser } from '../../../../testing/page/page-user.ts'
 import { command } from '../../../../testing/runs/command.ts'
 import { typed } from '../../../../testing/shell/session.ts'
-import { finishApproach } from '../../../../ui/store/playback/lesson-playback.ts'
+import { isAtResult } from '../../../../ui/store/changes/experiment.ts'
+import { finishApproach, playLesson } from '../../../../ui/store/playback/lesson-playback.ts'
 import { openingCommand } from '../../../../ui/store/story/opening-command.ts'
 import { pageHere, sideOfStep } from '../../../../ui/store/story/steps.ts'
 import { terminalRecords, terminalState } from '../../analysis/screen.ts'
@@ -104,3 +105,32 @@ test.for([['crash P1', { action: 'crash', target: 'P1' }], ['^C']])(
     expect(state().inputs.interventions).toEqual([{ ...(fault ?? typed(0, text)), time }])
   },
 )
+
+test.for(['P1', 'P2', 'P4', 'P6'])(
+  'the invited crash of %s shows only the second compilation, within three presses',
+  async (processor) => {
+    const { store, state, act, open, fault, column, words } = pageUser({ plays: false })
+    await open(wholeSystem, { page: { step: 'make' } })
+    await fault('crash', processor)
+    for (let press = 0; press < 3; press++) await act((s) => s.storyStep(1))
+    expect(isAtResult(state())).toBe(true)
+    expect(column()).toContain('The compilation runs again elsewhere')
+    await act((s) => s.storyStep(-1))
+    await act((s) => s.storyStep(1))
+    const seen = [column()]
+    for (; state().playing; playLesson(store, 0.2)) seen.push(words())
+    expect(seen.length).toBeGreaterThan(10)
+    expect(seen.length).toBeLessThan(50)
+    expect([...seen, column(), words()].join()).not.toMatch(
+      /PREPARE|commit|in doubt|transaction|F1: crashed|F1 crashes/i,
+    )
+  },
+)
+
+test('a further fault after the invited crash gets its own headline', async () => {
+  const { open, fault, column } = pageUser()
+  await open(wholeSystem, { page: { step: 'make' } })
+  await fault('crash', 'P2')
+  await fault('crash', 'W1')
+  expect(column()).not.toContain('runs again elsewhere')
+})

@@ -4,12 +4,17 @@ import type { Condition, Lesson } from '../../../../scenario/document/document.t
 import { ON_TOUR } from '../shared.ts'
 import { whatIf } from './cases.ts'
 import { BUILD_WITHOUT_F2, challenges } from './challenges.ts'
+import { COMPILED_AGAIN, UNDISTURBED } from './first-crash.ts'
 import { notes } from './notes.ts'
 import { SHARED_STEP, SHARED_SYSTEM } from './other-users.ts'
 import { KILLED_JOB, MISSED_MULTICAST, SCENES, STALE_REPLICA } from './scenes.ts'
 import { PLAIN_BUILD, STEPS_INSIDE } from './steps-inside.ts'
 
-const REPLICATED: readonly Condition[] = [ON_TOUR, atLeast('fileServers', 3)]
+const F1_CRASHES: readonly Condition[] = [
+  ON_TOUR,
+  atLeast('fileServers', 3),
+  is('serverCrash', 'on'),
+]
 const ALONE = is('otherUsers', 'off')
 const NOTE_SAVED = { kind: 'forgotten' }
 const BUILT = { kind: 'forgotten', nth: -1 }
@@ -77,6 +82,7 @@ export const lesson: Lesson = {
     run('multicast', 'P3 misses a multicast', { interventions: MISSED_MULTICAST }),
     run('build', 'F1 crashes during the build'),
     PLAIN_BUILD,
+    UNDISTURBED,
     SHARED_SYSTEM,
   ],
   story: [
@@ -126,6 +132,7 @@ export const lesson: Lesson = {
       onPhone: 'machines',
     }),
     step('make', 'Any processor will do', {
+      run: UNDISTURBED.id,
       historyFrom: PLACING,
       from: FOUR_COMPILING,
       at: MID_BUILD,
@@ -140,7 +147,7 @@ export const lesson: Lesson = {
       show: PLACED,
     }),
     step('crash', 'A file server crashes', {
-      when: REPLICATED,
+      when: F1_CRASHES,
       from: MID_BUILD,
       at: CRASH,
       figures: ['sequence'],
@@ -154,7 +161,7 @@ export const lesson: Lesson = {
     step('behind', 'The majority has the new files', {
       from: FIRST_RESULT_SAVED,
       at: { ms: 8900 },
-      when: REPLICATED,
+      when: F1_CRASHES,
       assumes: [atLeast('diskKB', 16)],
       text: 'The other results are saved in the same way. The last is the finished program, calc. The results are absent from F1, but any majority includes a server that has them.',
       ties: [{ sentence: 'The last is', at: BUILT, highlight: ['calc'] }],
@@ -165,7 +172,7 @@ export const lesson: Lesson = {
     step('caught-up', 'F1 reboots and catches up', {
       from: REBOOT,
       at: CAUGHT_UP,
-      when: REPLICATED,
+      when: F1_CRASHES,
       text: 'F1 reboots, and copies the files that it lacks from the other servers. Now all the copies agree again.',
       try: '\n\nType **make -B** in W1’s terminal to build again, and select a machine to crash it. Or read on: the remaining steps go deeper.',
       note: 'Reads would be correct even if F1 stayed behind, because every majority includes F2 or F3. But the new files would have only two copies, so the loss of one more disk would leave just one. Catching up restores the third copy.',
@@ -242,10 +249,11 @@ export const lesson: Lesson = {
     },
   ],
   invariants: ['reads-see-commits', 'commands-end'],
-  suggestions: SCENES,
+  // Their pictures show two-phase commit, and one of them answers the question.
+  suggestions: SCENES.map((scene) => ({ ...scene, notBefore: 'write' })),
   whatIf,
   notes,
-  outcomes: [BUILD_WITHOUT_F2],
+  outcomes: [BUILD_WITHOUT_F2, COMPILED_AGAIN],
   challenges,
   takeaway: {
     title: 'Many machines act as one',

@@ -48,4 +48,8 @@ export const parameters: readonly Parameter[] = [
       'A simulated user saves, reads, builds and prints at every workstation but W1, in place of the scripted commands. Their workload is invented.',
     values: { off: 'off', on: 'for three minutes', brief: 'for twenty seconds' },
   }),
+  choiceParameter('serverCrash', 'Scripted crash', {
+    description: 'Whether F1 crashes during the scripted build, and reboots after it.',
+    added: [],
+  }),
 ]

@@ -97,7 +97,7 @@ test('a long session is drawn from a few lines back, until the cursor goes earli
 test.each([
   ['cat main.c', 'isolate', 'W1', 0, /fails on W1: no quorum.*reaches no file server/],
   ['primes 200000 @ P2 &', 'crash', 'P2', 300, /a program is lost.*either crashed or been cut off/],
-  ['make', 'crash', 'P2', 900, /the lost program can no longer commit/],
+  ['make', 'crash', 'P2', 900, /the lost program can no longer save/],
   ['make', 'crash', 'W1', 1300, /is cut short.*coordinator on W1 does not answer/],
   ['lpr main.c', 'crash', 'L1', 0, /no printer called laser answers/],
 ])('“%s” with “%s %s” is explained once it shows', async (text, action, target, ms, words) => {

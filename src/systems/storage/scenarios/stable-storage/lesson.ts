@@ -49,7 +49,14 @@ export const lesson: Lesson = {
         { sentence: 'The block', at: { ms: 330 }, highlight: ['wrong'] },
       ],
       keywords: { crashes: 'crashed', new: 'new', wrong: 'wrong' },
-      suggestions: [{ label: 'Make disk 2 fail too', action: 'wreck', target: 'S/disk2' }],
+      suggestions: [
+        {
+          label: 'Make disk 2 fail too',
+          notBefore: 'second-put',
+          action: 'wreck',
+          target: 'S/disk2',
+        },
+      ],
     }),
     step('cleanup', 'Recovery repairs the bad copy', {
       aliases: [
@@ -195,7 +202,9 @@ export const lesson: Lesson = {
     },
   ],
   invariants: ['old-or-new', 'pair-equal'],
-  suggestions: [{ label: 'Let blocks decay for ten days', set: { decayPerDay: 1 } }],
+  suggestions: [
+    { label: 'Let blocks decay for ten days', notBefore: 'cleanup', set: { decayPerDay: 1 } },
+  ],
   outcomes: [
     outcome('The balance is lost', {
       when: [metricIs('recoveredState', '=', 'lost')],

@@ -25,7 +25,12 @@ const PARALLEL = { fanOut: 'parallel' }
 /** All votes have arrived, and C's COMMIT record is not yet on its disk. */
 const VOTED_MS = 78.5
 const FIRST_VOTE = { kind: 'voted' }
-const CRASH_C = { label: 'Crash the coordinator now', action: 'crash', target: 'C' } as const
+const CRASH_C = {
+  label: 'Crash the coordinator now',
+  notBefore: 'end',
+  action: 'crash',
+  target: 'C',
+} as const
 const VOTE_NO = { label: 'Make P1 vote NO', set: { noVotes: 1, readOnly: 0 } }
 const SECOND_UPDATE: Suggestion = {
   label: 'Update x on a second coordinator',
@@ -295,7 +300,7 @@ export const lesson: Lesson = {
     outcome('One NO aborts the transaction', {
       when: [{ occurs: { kind: 'voted', where: { vote: 'no' } } }, { never: C_COMMITS }],
       witness: LAST_DECISION,
-      text: 'A participant that cannot commit votes NO. C never reaches the **commit point**, so no update takes effect on any machine.',
+      text: 'A participant that cannot commit votes NO. C then decides to abort, so no update takes effect on any machine.',
     }),
     outcome('A reader skips phase 2', {
       when: [atLeast('readOnly', 1), { occurs: C_COMMITS }, AGREEMENT],

@@ -57,7 +57,7 @@ export function stateOfThing(moment: Moment, view: CardView, thing: Thing): Stat
 
 /** Undefined if the machine has no such state at this instant. */
 export function stateOf(
-  { model, prefix, time, playback, show }: Moment,
+  { model, prefix, time, playback, range, show }: Moment,
   view: CardView,
   name: string,
 ): State | undefined {
@@ -70,9 +70,12 @@ export function stateOf(
   const row = rowOf(node, name)
   if (row) {
     const isHeld = setup.otherUsers && playback === 'paced' && !show.inside
+    // While an explanation plays, a dimmed machine must not draw the eye to states that it does not explain.
+    const isAside = playback === 'paced' && show.history && !model.cards.includes(node)
+    const shown = isAside && range ? Math.min(prefix, range.first) : prefix
     const state = latest(
       row.history,
-      isHeld ? lastingPrefix(model.whole ?? model, node, prefix) : prefix,
+      isHeld ? lastingPrefix(model.whole ?? model, node, shown) : shown,
     )
     if (!state) return undefined
     const { chips, total } = state
