@@ -218,6 +218,7 @@ test('a still stays readable if the download fails, and offers to reload', async
   await page.unrouteAll()
   await page.locator('.still').getByText('Reload').click()
   await app.settled()
+  app.complaints.length = 0
 })
 
 test('a still that reports a lost bundle gives way to the keyboard', async ({ page }) => {

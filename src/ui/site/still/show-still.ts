@@ -97,10 +97,11 @@ function giveWay(host: HTMLElement): void {
   addEventListener('hashchange', () => host.remove())
   // The focus must not move through controls that lie under the still.
   addEventListener('keydown', ({ key }) => key === 'Tab' && hidesNews() && host.remove())
+  const fail = (): void => host.setAttribute('data-failed', '')
+  addEventListener('vite:preloadError', fail)
   const onError = ({ target }: Event): void => {
     if (target === window) host.remove()
-    else if (target instanceof HTMLScriptElement || target instanceof HTMLLinkElement)
-      host.dataset.failed = ''
+    else if (target instanceof HTMLScriptElement || target instanceof HTMLLinkElement) fail()
   }
   addEventListener('error', onError, true)
 }
