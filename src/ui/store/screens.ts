@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import type { AppActions } from './app-actions.ts'
-import type { AppState, FindScenario, Opening, Store } from './app-state.ts'
+import type { AppState, FindScenario, Store } from './app-state.ts'
 import { entryLinksOf } from './links/entry-links.ts'
 import { openLecture } from './links/lecture.ts'
 import { readLink } from './links/link.ts'
@@ -96,25 +96,21 @@ async function practise(store: StoreApi<Store>, find: FindScenario): Promise<voi
   else notify(read)
 }
 
-export const cardOpening = (document: ScenarioDocument): Opening => ({
-  document,
-  authored: false,
-  inputs: defaultInputs(document),
-  tab: 'diagram',
-})
+/** Opens a lesson as its card does. If the gallery has made the run, the screen is first drawn with its picture. */
+export function openCard(store: StoreApi<Store>, document: ScenarioDocument): void {
+  openRun(store, { document, authored: false, inputs: defaultInputs(document), tab: 'diagram' })
+  store.setState(({ embed }) => ({ awaitsFirstMotion: !embed }))
+  store.getState().runs.showFinished()
+}
 
 function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
-  const { notify, openRun } = store.getState()
+  const { notify } = store.getState()
   const found = find(id)
   if (!found) {
     store.setState({ screen: 'gallery' })
     return notify({ sentence: `There is no lesson “${id}”. Choose one below.` })
   }
-  const start = (document: ScenarioDocument): void => {
-    openRun(cardOpening(document))
-    store.setState(({ embed }) => ({ awaitsFirstMotion: !embed }))
-  }
-  if (!(found instanceof Promise)) return start(found)
+  if (!(found instanceof Promise)) return openCard(store, found)
   const { screen, document: before } = store.getState()
   // The user may have navigated away meanwhile.
   const isWaiting = (): boolean => {
@@ -122,7 +118,7 @@ function open(store: StoreApi<Store>, find: FindScenario, id: string): void {
     return now.screen === screen && now.document === before
   }
   found.then(
-    (document) => isWaiting() && start(document),
+    (document) => isWaiting() && openCard(store, document),
     () => isWaiting() && notify(notLoaded(id)),
   )
 }

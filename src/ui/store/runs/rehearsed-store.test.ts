@@ -1,4 +1,6 @@
+import { setTimeout as nextTask } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { hasRequests } from '../../../testing/page/fake-client.ts'
 import { testPage } from '../../../testing/page/page.ts'
@@ -55,4 +57,13 @@ test('a rehearsal builds no model once the gallery has been left', async () => {
   expect(lessonModelOf({ ...finished, inputs: finished.job.inputs })).toBeNull()
   await act((s) => s.open('lost-reply'))
   expect(isReady(state())).toBe(true)
+})
+
+test('a link gets the gallery’s run in a later task, as it would from the worker', async () => {
+  const { state, finished } = await galleryWith('paxos')
+  const { document } = finished.job
+  state().openRun({ document, authored: false, inputs: defaultInputs(document) })
+  expect([state().run, hasRequests()]).toEqual([null, false])
+  await nextTask(1)
+  expect(state().run.trace).toBe(finished.trace)
 })

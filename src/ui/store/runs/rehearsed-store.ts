@@ -6,8 +6,7 @@ import { loadLessonModel } from '../../drawing/picture/load-model.ts'
 import type { Store } from '../app-state.ts'
 import { initialState } from '../initial-state.ts'
 import { entryLinksOf } from '../links/entry-links.ts'
-import { openRun } from '../links/opening.ts'
-import { cardOpening } from '../screens.ts'
+import { openCard } from '../screens.ts'
 import { awaitsSecondRun, loadModels } from './models.ts'
 import { runViewOf } from './run-view.ts'
 import { Runs } from './runs.ts'
@@ -36,7 +35,7 @@ export async function rehearsedStore(
   runWaitingMoves(store, awaitsSecondRun)
   loadModels(store)
   store.setState({ runs })
-  openRun(store, cardOpening(document))
+  openCard(store, document)
   // The click also writes the address.
   entryLinksOf(store.getState())
   return store

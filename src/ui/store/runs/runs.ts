@@ -56,6 +56,7 @@ export class Runs {
   /** The document whose run is being prepared. */
   private preparing: ScenarioDocument | null = null
   private stopMain: (() => void) | null = null
+  private arriving: (() => void) | null = null
   /** The limit of records applies from the user's first change on, so that a link or a file always opens. */
   private isLimited = false
 
@@ -89,6 +90,14 @@ export class Runs {
   stop(): void {
     this.stopMain?.()
     this.stopMain = null
+    this.arriving = null
+  }
+
+  /** Shows the requested run now, and not in the next task, if the gallery has finished it. */
+  showFinished(): void {
+    const { arriving } = this
+    this.arriving = null
+    arriving?.()
   }
 
   /** The state that the picture still shows, if the user has changed a run of this scenario. */
@@ -138,7 +147,9 @@ export class Runs {
     const finished = this.early.take(job)
     if (finished) {
       Object.assign(incoming, finished)
-      return show()
+      // Whoever has requested the run must first queue the moves that wait for it.
+      this.arriving = show
+      return void setTimeout(() => this.arriving === show && this.showFinished())
     }
     this.stopMain = this.early.run(job, {
       setup: (setup, past = []) => {
