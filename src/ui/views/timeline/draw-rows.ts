@@ -159,7 +159,8 @@ function noteUndrawn(plot: Plot, messages: readonly Item[], bottom: number): voi
       at < plot.moment.prefix && arrivals.length === 0 && !underWayTo?.length,
   )
   const senders = joinWithAnd([...new Set(undrawn.map(({ node }) => node.name))])
-  const note = withDetail('Not drawn', `messages from ${senders} that nobody has received`)
+  const names = joinWithAnd([...new Set(undrawn.map(({ name, label }) => name || label))])
+  const note = withDetail('Not drawn', `${names} from ${senders}, which nobody has received`)
   if (undrawn[0]) plot.layers.from(undrawn[0].at, () => drawNote(plot, note, bottom))
 }
 

@@ -87,7 +87,7 @@ test('the SYNCs that a crashed member leaves unanswered are drawn, with the othe
   const syncs = panel.sketch.targets.filter(({ label, path }) => path && label === 'SYNC')
   expect(syncs[0].description).toMatch(/does not reach R2/)
   expect(textsOf(panel).map(({ text }) => text)).toContain(
-    'Not drawn: messages from R4 that nobody has received',
+    'Not drawn: INVITE from R4, which nobody has received',
   )
 })
 
