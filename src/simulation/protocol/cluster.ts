@@ -48,6 +48,8 @@ export class Cluster {
   intercept: ((message: Message) => void) | null = null
   /** Replaces what true_time() returns to a handler. */
   trueTimeFor: ((machine: Machine, ms: number) => number) | null = null
+  /** Hears that the state or the end of a delivery is read, which are all that can change in it. */
+  onFateRead: ((delivery: Delivery) => void) | null = null
   isObserving = false
   /** The handler that runs is the method of a user's call. */
   isAsked = false

@@ -60,6 +60,9 @@ test.each([
   '[p.is_running() for p in states(Peer, crashed=True)]',
   '[p.time_left("tick") for p in states(Peer)]',
   '[(m["id"], m["state"]) for m in messages(last=3, without=["ping"])]',
+  '[m.get("ended") for m in messages(last=2)]',
+  '[list(m.values())[5:] for m in messages(last=2)]',
+  '[m["sent"] for m in messages(last=2)]',
   'history("sevens")',
   'connected(*nodes(Peer))',
   'sent("news")',
@@ -75,6 +78,24 @@ test('`without` removes messages from the last ones, and must be a list', () => 
     versionsOf('[m["id"] for m in messages(last=3) if m["name"] != "ping"]'),
   )
   expect(versionsOf('messages(without="ping")')[0]).toContain('without must be a list')
+})
+
+test('an arrival outdates a figure only if that has read the message’s state or end', () => {
+  const evaluations = (key: string): number => {
+    const during = vi.spyOn(FigureReads.prototype, 'during')
+    versionsOf(`[m["${key}"] for m in messages(last=2)]`)
+    const { length } = during.mock.calls
+    during.mockRestore()
+    return length
+  }
+  expect(evaluations('name')).toBeLessThan(evaluations('state'))
+})
+
+test('a message’s dict can be changed like any other', () => {
+  const changed = '[(m.update(name="x"), m["name"], m.pop("id") and m.get("id"), len(m))'
+  expect(versionsOf(`${changed} for m in messages(last=1)]`).at(-1)).toContain(
+    "[(None, 'x', None, 7)]",
+  )
 })
 
 test('the heartbeats of Raft’s election evaluate only the figure of its timers', () => {

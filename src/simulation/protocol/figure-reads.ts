@@ -6,7 +6,7 @@ import { EVERYTHING, WATCHERS_MAX } from './invariants.ts'
 /** All figures watch the nodes' variables with this bit, which no invariant has. */
 export const FIGURE_WATCHER = 1 << WATCHERS_MAX
 
-type Queries = Pick<Cluster, 'history' | 'deliveries' | 'areConnected'>
+type Queries = Pick<Cluster, 'history' | 'deliveries' | 'onFateRead' | 'areConnected'>
 
 /** Covers histories, messages, links and time. Its owner calls `outdate` when a node changes. */
 export class FigureReads {
@@ -26,18 +26,17 @@ export class FigureReads {
       },
       deliveries: (last, without) => {
         const found = cluster.deliveries(last, without)
-        const copies = found.map(({ state, endedNs }) => ({ state, endedNs }))
+        const { length } = cluster.log
         this.answers.push(() => {
+          if (cluster.log.length === length) return true
           const now = cluster.deliveries(last, without)
-          return (
-            now.length === found.length &&
-            copies.every(
-              ({ state, endedNs }, i) =>
-                now[i] === found[i] && now[i]?.state === state && now[i].endedNs === endedNs,
-            )
-          )
+          return now.length === found.length && now.every((each, i) => each === found[i])
         })
         return found
+      },
+      onFateRead: (delivery) => {
+        const { state, endedNs } = delivery
+        this.answers.push(() => delivery.state === state && delivery.endedNs === endedNs)
       },
       areConnected: (a, b) => {
         const answer = cluster.areConnected(a, b)

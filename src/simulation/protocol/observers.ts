@@ -3,8 +3,8 @@ import { PythonError } from '../python/errors.ts'
 import { deepCopy } from '../python/operations.ts'
 import { HostObject, Instance, type Keywords, List, type Value } from '../python/values.ts'
 import type { Machine } from './machine.ts'
+import { DeliveryDict, dictOf, fieldsDict } from './message-dicts.ts'
 import type { Handled } from './operation-ledger.ts'
-import { describeDelivery, dictOf, fieldsDict } from './run-functions.ts'
 
 export const EVENT_FIELDS = 'handler sender receiver fields asked before sent recorded'.split(' ')
 
@@ -60,7 +60,8 @@ export class NodeEvent extends HostObject {
     if (name === 'fields') return fieldsDict(delivery ? delivery.message.fields : this.arguments)
     if (name === 'asked') return asked !== undefined
     if (name === 'before') return this.before ?? this.handled.machine.state
-    if (name === 'sent') return new List(sent.flatMap((m) => m.deliveries.map(describeDelivery)))
+    if (name === 'sent')
+      return new List(sent.flatMap((m) => m.deliveries.map((each) => new DeliveryDict(each))))
     if (name !== 'recorded') return undefined
     return dictOf([...this.recorded].map(([history, entries]) => [history, new List([...entries])]))
   }

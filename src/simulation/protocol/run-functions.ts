@@ -1,6 +1,5 @@
 /** What handlers and invariants call during a run: the methods of Node, and the functions that read the run. */
 
-import { NS_PER_MS } from '../../base/time-units.ts'
 import { joinWithAnd } from '../../base/words.ts'
 import { LimitError, PythonError } from '../python/errors.ts'
 import { state as execution } from '../python/limits.ts'
@@ -9,10 +8,8 @@ import { deepCopy, iterate, toNumber, truthy } from '../python/operations.ts'
 import { strOf } from '../python/text.ts'
 import {
   Builtin,
-  Dict,
   Float,
   Instance,
-  type Keywords,
   List,
   PyClass,
   PySet,
@@ -24,8 +21,8 @@ import type { Classes } from './classes.ts'
 import type { Cluster } from './cluster.ts'
 import { judge } from './linearizability/judge.ts'
 import { copyFields, machineOf, timerKey } from './machine.ts'
+import { DeliveryDict } from './message-dicts.ts'
 import { type Binding, type NodeClass, NodeId, PROTOCOL_LIMITS, REMARKS } from './model.ts'
-import { type Delivery, messageId } from './network.ts'
 import { builtin, numberOf, textOf, wholeOf, withFields, wrong } from './signature.ts'
 import { Violation } from './violation.ts'
 
@@ -157,36 +154,6 @@ export function nodeClass(binding: Binding, classes: Classes): PyClass {
   return base
 }
 
-export function dictOf(entries: readonly (readonly [string, Value])[]): Dict {
-  const dict = new Dict()
-  for (const [key, value] of entries) dict.set(key, value)
-  return dict
-}
-
-export function fieldsDict(fields: Keywords | null): Dict {
-  const dict = new Dict()
-  if (!fields) return dict
-  const { names, values } = fields
-  for (let i = 0; i < names.length; i++) dict.set(names[i] as string, values[i] ?? null)
-  return dict
-}
-
-export function describeDelivery({ message, receiver, state, endedNs }: Delivery): Dict {
-  const { name, sender, fields, sentNs } = message
-  const dict = new Dict()
-  // Figures make thousands of these, and plain words need no hashing.
-  dict.map
-    .set('id', messageId(message))
-    .set('name', name)
-    .set('sender', sender)
-    .set('receiver', receiver)
-    .set('fields', fieldsDict(fields))
-    .set('state', state)
-    .set('sent', new Float(sentNs / NS_PER_MS))
-    .set('ended', endedNs === null ? null : new Float(endedNs / NS_PER_MS))
-  return dict
-}
-
 export const helperFunctions = (): Builtin[] => [
   builtin('others', ['node'], (node) => {
     const own = recipientOf(node)
@@ -232,7 +199,8 @@ export function runFunctions(binding: Binding, classes: Classes): Builtin[] {
       const most = last === undefined ? Number.POSITIVE_INFINITY : wholeOf(last, 'last', 1, 1e6)
       if (typeof without === 'string') throw wrong('without', 'a list of names', without)
       const names = iterate(without).map((name) => textOf(name, 'A message’s name'))
-      return new List(world.deliveries(most, names).map(describeDelivery))
+      const deliveries = world.deliveries(most, names)
+      return new List(deliveries.map((each) => new DeliveryDict(each, world.onFateRead)))
     }),
     builtin('connected', ['a', 'b'], (a, b) =>
       observing(binding, 'connected').areConnected(recipientOf(a), recipientOf(b)),

@@ -120,13 +120,20 @@ const TABLE_BYTES = 256
 export type Key = Value
 
 export class Dict {
-  readonly map = new Map<Key, Value>()
+  protected table: Map<Key, Value> | null = null
   /** The values of those keys that differ from their values. */
   originals: Map<Key, Value> | null = null
   epoch = state.epoch
 
   constructor() {
     allocate(TABLE_BYTES)
+  }
+  get map(): Map<Key, Value> {
+    this.table ??= this.newTable()
+    return this.table
+  }
+  protected newTable(): Map<Key, Value> {
+    return new Map()
   }
   /** An empty one of the same type. */
   emptied(): Dict {
