@@ -44,6 +44,7 @@ export function safeRepr(value: Value): string {
 
 /** Without quotation marks, and a tuple without its parentheses. */
 function brief(value: Value): string {
+  if (typeof value === 'number') return `${value}`
   const text = typeof value === 'string' ? value : withoutQuotes(safeRepr(value))
   return shortenText(value instanceof Tuple ? text.slice(1, -1) : text, CHIP_MAX)
 }

@@ -66,6 +66,7 @@ export class Recorder implements Listener {
   private readonly run: EntityId
   private readonly drawing: Drawing | null
   private readonly lines = new Set<number>()
+  private readonly noteLine = (line: number): void => void this.lines.add(line)
   private readonly queued = new Map<Message, RecordIndex>()
   private readonly arrivals = new Map<Delivery, RecordIndex>()
   private isBooting = false
@@ -137,7 +138,7 @@ export class Recorder implements Listener {
     this.tracker?.begin({ machine, host: host.entity, trigger, record: this.handler }, isBoot)
     this.remarks?.handlerBegins({ machine, record: this.handler, name: handler, delivery, asked })
     this.lines.clear()
-    if (this.drawing) this.cluster.protocol.interpreter.onLine = (line) => void this.lines.add(line)
+    if (this.drawing) this.cluster.protocol.interpreter.onLine = this.noteLine
   }
 
   initialized(): void {

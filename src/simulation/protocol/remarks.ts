@@ -110,9 +110,10 @@ export class Remarks {
   }
 
   handlerBegins(at: Omit<Handled, 'host' | 'timers' | 'sent'>): void {
-    const { machine, asked, name } = at
+    const { machine, record, name, delivery, asked } = at
     const timers = new Set(machine.timers.keys())
-    const handled = { ...at, host: this.hostOf(machine), timers, sent: [] }
+    const host = this.hostOf(machine)
+    const handled = { machine, record, name, delivery, asked, host, timers, sent: [] }
     this.event = new NodeEvent(handled)
     if (asked) this.ledger.ask(handled, asked)
     const isBoot = name === 'start' && !asked

@@ -148,7 +148,8 @@ export function options(
 ): (Value | undefined)[] {
   const values: (Value | undefined)[] = []
   if (keywords === null) return values
-  for (const [i, name] of keywords.names.entries()) {
+  for (let i = 0; i < keywords.names.length; i++) {
+    const name = keywords.names[i]!
     if (!names.includes(name)) {
       fail(`${callee}() takes no keyword argument "${name}"${suggestion(name, names)}.`)
     }

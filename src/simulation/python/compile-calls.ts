@@ -7,7 +7,7 @@ import { internName } from './compile-targets.ts'
 import { raise } from './errors.ts'
 import { charge, state } from './limits.ts'
 import type { LazyArguments, LazyMethod } from './objects.ts'
-import { type Compile, type Evaluate, Scope } from './scope.ts'
+import { type Compile, type Evaluate, Scope, valueIn } from './scope.ts'
 import type { Attribute, Call, Expression, FunctionDefinition, Keyword, Lambda } from './syntax.ts'
 import {
   aType,
@@ -28,12 +28,14 @@ type Items = (frame: Frame) => Value[]
 export function compileItems(nodes: readonly Expression[], scope: Scope, compile: Compile): Items {
   const parts = nodes.map((node) => compile(node.kind === 'starred' ? node.value : node, scope))
   const starred = nodes.map((node) => node.kind === 'starred')
+  const [i, j, k] = nodes.map((node) => scope.slotOf(node)) as [number, number, number]
   const [a, b, c] = parts as [Evaluate, Evaluate, Evaluate]
   if (!starred.includes(true)) {
     if (parts.length === 0) return () => []
-    if (parts.length === 1) return (frame) => [a(frame)]
-    if (parts.length === 2) return (frame) => [a(frame), b(frame)]
-    if (parts.length === 3) return (frame) => [a(frame), b(frame), c(frame)]
+    if (parts.length === 1) return (frame) => [valueIn(frame, i, a)]
+    if (parts.length === 2) return (frame) => [valueIn(frame, i, a), valueIn(frame, j, b)]
+    if (parts.length === 3)
+      return (frame) => [valueIn(frame, i, a), valueIn(frame, j, b), valueIn(frame, k, c)]
   }
   return (frame) => {
     charge(parts.length >> 2)
@@ -91,7 +93,8 @@ const copyOfFrame = (frame: Frame): Frame =>
 export function compileCall(node: Call, scope: Scope, compile: Compile): Evaluate {
   const { line } = node
   const isMethod = node.callee.kind === 'attribute'
-  const head = compile(isMethod ? (node.callee as Attribute).object : node.callee, scope)
+  const first = isMethod ? (node.callee as Attribute).object : node.callee
+  const [head, slot] = [compile(first, scope), scope.slotOf(first)]
   const args = compileItems(argumentsOf(node, scope), scope, compile)
   const keywords = node.keywords.length > 0 ? compileKeywords(node.keywords, scope, compile) : null
   const call = (callee: Value, frame: Frame): Value => {
@@ -117,7 +120,7 @@ export function compileCall(node: Call, scope: Scope, compile: Compile): Evaluat
   let table: ReturnType<typeof methodsOf> | null = null
   let native: Native<never> | undefined
   return (frame) => {
-    const self = head(frame)
+    const self = valueIn(frame, slot, head)
     if (self instanceof Instance) {
       if (self.cls !== cls) {
         const member = self.cls.find(name)

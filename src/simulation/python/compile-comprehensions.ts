@@ -34,6 +34,14 @@ function scopeOf(node: Comprehension, outer: Scope): Scope {
   return scope
 }
 
+/** Begins a turn, and says whether the item meets the conditions. */
+function takes({ assign, conditions, weight }: Loop, item: Value, frame: Frame): boolean {
+  charge(weight)
+  assign(frame, item)
+  for (let i = 0; i < conditions.length; i++) if (!truthy(conditions[i]!(frame))) return false
+  return true
+}
+
 /** Moves the loops to the next combination that meets the conditions, and says whether there is one. */
 function advance(loops: readonly Loop[], cursors: Cursor[], frame: Frame): boolean {
   while (cursors.length > 0) {
@@ -43,12 +51,7 @@ function advance(loops: readonly Loop[], cursors: Cursor[], frame: Frame): boole
       cursors.pop()
       continue
     }
-    const { assign, conditions, weight } = loops[level]!
-    charge(weight)
-    assign(frame, item)
-    let met = 0
-    while (met < conditions.length && truthy(conditions[met]!(frame))) met++
-    if (met < conditions.length) continue
+    if (!takes(loops[level]!, item, frame)) continue
     if (cursors.length === loops.length) return true
     cursors.push(cursorOf(loops[level + 1]!.source(frame)))
   }
@@ -71,11 +74,24 @@ export function compileComprehension(
   )
   const key = node.key && compile(node.key, scope)
   const element = compile(node.element, scope)
-  const collect = collector(node.type, loops, key, element)
   const { source } = loops[0]!
   const { slots } = scope
-  if (slots === outer.slots) return (frame) => collect([cursorOf(source(frame))], frame)
-  return (frame) => collect([cursorOf(source(frame))], newFrame(slots.length, frame))
+  const hasFrame = slots !== outer.slots
+  if (node.type === 'list' && loops.length === 1 && !hasFrame) return simpleList(loops[0]!, element)
+  const collect = collector(node.type, loops, key, element)
+  return (frame) =>
+    collect([cursorOf(source(frame))], hasFrame ? newFrame(slots.length, frame) : frame)
+}
+
+/** The commonest kind needs no stack of cursors. */
+function simpleList(loop: Loop, element: Evaluate): Evaluate {
+  return (frame) => {
+    const items: Value[] = []
+    const next = cursorOf(loop.source(frame))
+    for (let item = next(); item !== undefined; item = next())
+      if (takes(loop, item, frame)) checkSize(items.push(element(frame)))
+    return new List(items)
+  }
 }
 
 function collector(

@@ -7,7 +7,7 @@ import { compileComprehension } from './compile-comprehensions.ts'
 import { compileBounds, internName } from './compile-targets.ts'
 import { format } from './format.ts'
 import { charge, chargeText, checkLength, state } from './limits.ts'
-import { type Evaluate, type Scope, weightOf } from './scope.ts'
+import { type Evaluate, type Scope, valueIn, weightOf } from './scope.ts'
 import { getItem, getSlice } from './subscripts.ts'
 import type {
   Attribute,
@@ -120,11 +120,9 @@ function lambda(node: Lambda, outer: Scope): Evaluate {
 function attribute(node: Attribute, scope: Scope): Evaluate {
   const object = compileExpression(node.object, scope)
   const name = internName(node.name)
-  // Most attributes are those of self, which needs no call to be read.
-  const slot =
-    node.object.kind === 'name' && !scope.probe ? (scope.names.get(node.object.name) ?? 0) : 0
+  const slot = scope.slotOf(node.object)
   return (frame) => {
-    const owner = (slot > 0 && (frame[slot] as Value)) || object(frame)
+    const owner = valueIn(frame, slot, object)
     const field = owner instanceof Instance ? getField(owner, name) : undefined
     return field !== undefined ? field : getAttribute(owner, name)
   }
@@ -137,11 +135,12 @@ function subscript(node: Subscript, scope: Scope): Evaluate {
     return (frame) => getSlice(object(frame), bounds(frame))
   }
   const index = compileExpression(node.index, scope)
+  const [slot, indexSlot] = [scope.slotOf(node.object), scope.slotOf(node.index)]
   if (node.index.kind === 'constant' && !scope.probe) {
     const key = index([])
-    return (frame) => getItem(object(frame), key)
+    return (frame) => getItem(valueIn(frame, slot, object), key)
   }
-  return (frame) => getItem(object(frame), index(frame))
+  return (frame) => getItem(valueIn(frame, slot, object), valueIn(frame, indexSlot, index))
 }
 
 function display(kind: 'tuple' | 'list' | 'set', items: (frame: Frame) => Value[]): Evaluate {

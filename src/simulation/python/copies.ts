@@ -138,27 +138,32 @@ export function plainOf(value: Value, depth = 0): Plain {
   if (typeof value === 'string') chargeText(value.length)
   if (typeof value !== 'object' || value === null) return value
   if (value instanceof Float && Number.isFinite(value.value)) return value.value
-  if (value instanceof Dict) {
-    charge(value.size)
-    let plain: Record<string, Plain> = {}
-    for (const [key, item] of value.entries()) {
-      const name = strOf(key)
-      const its = plainOf(item, descend(depth))
-      // Assigning to this name would set the prototype.
-      if (name === '__proto__') plain = { ...plain, [name]: its }
-      else plain[name] = its
-    }
-    return plain
-  }
+  if (value instanceof Dict) return plainDict(value, depth)
   if (
     value instanceof List ||
     value instanceof Tuple ||
     value instanceof PySet ||
     value instanceof DictView
   ) {
-    return itemsOf(value).map((item) => plainOf(item, descend(depth)))
+    return plainItems(itemsOf(value), depth)
   }
   return reprOf(value)
+}
+
+const plainItems = (items: Value[], depth: number): Plain[] =>
+  items.map((item) => plainOf(item, descend(depth)))
+
+function plainDict(dict: Dict, depth: number): Plain {
+  charge(dict.size)
+  let plain: Record<string, Plain> = {}
+  for (const [key, item] of dict.entries()) {
+    const name = strOf(key)
+    const its = plainOf(item, descend(depth))
+    // Assigning to this name would set the prototype.
+    if (name === '__proto__') plain = { ...plain, [name]: its }
+    else plain[name] = its
+  }
+  return plain
 }
 
 /** Arrays become lists, objects dicts, and whole numbers ints. */

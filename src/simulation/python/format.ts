@@ -24,8 +24,10 @@ export function pad(text: string, width: number, fill: string, align: string): s
   return fill.repeat(before) + text + fill.repeat(room - before)
 }
 
-export function format(value: Value, spec: string): string {
-  if (spec === '') return strOf(value)
+export const format = (value: Value, spec: string): string =>
+  spec === '' ? strOf(value) : formatBy(value, spec)
+
+function formatBy(value: Value, spec: string): string {
   const refuse = () => fail(`The format ${reprOf(spec)} is not available for ${aType(value)}.`)
   const [, given, align, sign, zero, digits, comma, places, type = ''] = SPEC.exec(spec) ?? refuse()
   const width = Number(digits ?? 0)

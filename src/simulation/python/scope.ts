@@ -117,6 +117,12 @@ export class Scope {
     return [OWN_CLASS, ...this.slots.slice(1, 2)]
   }
 
+  /** The slot of a variable of this frame, which its user can read without a call. Otherwise 0. */
+  slotOf(node: Expression): number {
+    const [depth, slot = 0] = (node.kind === 'name' && !this.probe && this.resolve(node.name)) || []
+    return depth === 0 ? slot : 0
+  }
+
   reader(node: Name): Evaluate {
     const { name } = node
     const found = this.resolve(name)
@@ -156,6 +162,12 @@ export class Scope {
       above(frame, depth)[slot] = value
     }
   }
+}
+
+/** Most operands are local variables. `slot` is from `slotOf`. */
+export function valueIn(frame: Frame, slot: number, evaluate: Evaluate): Value {
+  const value = slot > 0 ? frame[slot] : undefined
+  return value !== undefined ? (value as Value) : evaluate(frame)
 }
 
 function above(frame: Frame, depth: number): Frame {

@@ -113,21 +113,19 @@ export function deleteItem(container: Value, index: Value): void {
 
 export type Bounds = readonly [Value, Value, Value]
 
-export function sliceRange([lower, upper, stride]: Bounds, length: number): Range {
+function clamp(bound: Value, length: number, least: number): number {
+  const i = asInt(bound, 'A bound of a slice')
+  return Math.min(length + least, Math.max(least, i < 0 ? i + length : i))
+}
+
+export function sliceRange(bounds: Bounds, length: number): Range {
+  const { 0: lower, 1: upper, 2: stride } = bounds
   const step = stride === null ? 1 : asInt(stride, 'The step of a slice')
   if (step === 0) raise('ValueError', 'The step of a slice cannot be zero.')
   const least = step > 0 ? 0 : -1
-  const most = length + least
-  const clamp = (bound: Value, otherwise: number) => {
-    if (bound === null) return otherwise
-    const i = asInt(bound, 'A bound of a slice')
-    return Math.min(most, Math.max(least, i < 0 ? i + length : i))
-  }
-  return new Range(
-    clamp(lower, step > 0 ? least : most),
-    clamp(upper, step > 0 ? most : least),
-    step,
-  )
+  const start = lower !== null ? clamp(lower, length, least) : step > 0 ? 0 : length - 1
+  const stop = upper !== null ? clamp(upper, length, least) : step > 0 ? length : -1
+  return new Range(start, stop, step)
 }
 
 function pick<T>(items: ArrayLike<T>, bounds: Bounds): T[] {

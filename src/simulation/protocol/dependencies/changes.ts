@@ -88,10 +88,10 @@ export class Shadows {
     this.work += elements.length
     if (value instanceof List) {
       const { items } = value
-      return (
-        items.length === elements.length &&
-        elements.every((element, i) => this.isCurrent(element, items[i] as Value))
-      )
+      if (items.length !== elements.length) return false
+      for (let i = 0; i < items.length; i++)
+        if (!this.isCurrent(elements[i] as Shadow, items[i] as Value)) return false
+      return true
     }
     if (tableOf(value).size !== elements.length) return false
     let i = 0

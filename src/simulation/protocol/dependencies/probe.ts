@@ -24,19 +24,21 @@ import {
 import { codeIn } from './verdict.ts'
 
 /** The latest evaluation of one expression. A statement has only its `order`. */
-interface Result {
-  value: Value
+class Result {
+  value: Value = null
   /** Counts the evaluations of all expressions. */
-  order: number
+  order = 0
   /** Present if the value is a variable of a node, or a part of one. */
-  shadow: Shadow | undefined
-  read: Read | null
+  shadow: Shadow | undefined = undefined
+  read: Read | null = null
   /** The statement only changes this collection. */
-  isUnread: boolean
+  isUnread = false
   /** As the source of a loop: the turns so far, and where the reads of the first and the latest begin. */
-  turns: number
-  firstTurn: number
-  latestTurn: number
+  turns = 0
+  firstTurn = 0
+  latestTurn = 0
+  /** Its text, once a guard has quoted it. */
+  code: string | undefined = undefined
 }
 
 /** Finds the shadow of an expression's value, and narrows the reads of its parts. */
@@ -91,12 +93,17 @@ export class ReadProbe implements Probe {
   }
 
   resultOf(node: Syntax.Node): Result {
-    const result = this.results.get(node) ?? {
-      ...{ value: null, order: 0, shadow: undefined, read: null, isUnread: false },
-      ...{ turns: 0, firstTurn: 0, latestTurn: 0 },
-    }
+    const known = this.results.get(node)
+    if (known) return known
+    const result = new Result()
     this.results.set(node, result)
     return result
+  }
+
+  private codeOf(node: Syntax.Node, scope: Scope): string {
+    const result = this.resultOf(node)
+    result.code ??= codeIn(scope.module?.text ?? '', node)
+    return result.code
   }
 
   private localOf(name: string, from: Scope): object {
@@ -164,7 +171,8 @@ export class ReadProbe implements Probe {
       if (!elements || !(value instanceof List)) return undefined
       const [lower = null, upper = null, stride = null] = bounds.map((each) => each?.value)
       const { start, step, length } = sliceRange([lower, upper, stride], elements.length)
-      const picked = Array.from({ length }, (_, i) => elements[start + i * step] as Shadow)
+      const picked: Shadow[] = []
+      for (let i = 0; i < length; i++) picked.push(elements[start + i * step] as Shadow)
       const slice = watched.shadows.adopt(value, picked)
       if (upper === null || Number(upper) > elements.length) slice.removals = shadow.removals
       narrow(collection)
@@ -234,7 +242,7 @@ export class ReadProbe implements Probe {
         if (source.turns === 0) source.firstTurn = stack.length
         // A turn of a statement depends on earlier turns only through variables.
         if (node.kind === 'for') {
-          stack.length = Math.min(stack.length, source.firstTurn)
+          reads.dropFrom(source.firstTurn)
           narrow(source)
         }
         source.latestTurn = stack.length
@@ -251,7 +259,7 @@ export class ReadProbe implements Probe {
     const taken = node.branches.find(({ body }) => this.resultOf(body[0] ?? node).order > begun)
     for (const guards of this.guards)
       for (const branch of guards.preventing(node, taken)) {
-        const code = codeIn(scope.module?.text ?? '', branch.test)
+        const code = this.codeOf(branch.test, scope)
         const prevents = guards.method
         const result = branch === taken ? 'true' : 'false'
         reads.guarded({ prevents, line: branch.test.line, code, result })
@@ -271,7 +279,7 @@ export class ReadProbe implements Probe {
         ? turns === 0 && this.guards[1].isRepeatedBy(node)
         : !(value instanceof Instance || truthy(value))
     if (!isEmpty) return
-    const code = codeIn(scope.module?.text ?? '', of)
+    const code = this.codeOf(of, scope)
     reads.guarded({ prevents: 'send', line: node.line, code, result: 'empty' })
   }
 
@@ -325,7 +333,7 @@ export class ReadProbe implements Probe {
           ...stack.slice(height),
           ...(reads.lastTest === before ? [] : reads.lastTest),
         ].slice(-READS_MAX)
-      if (!isGuard) stack.length = Math.min(stack.length, height)
+      if (!isGuard) reads.dropFrom(height)
       else if (source?.shadow) narrow(source, source.shadow.writes)
       return outcome
     }

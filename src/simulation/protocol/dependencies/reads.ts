@@ -11,6 +11,13 @@ export interface Read {
   readonly tests?: readonly number[]
 }
 
+/** Adds those that are new, and says whether there is room for more. So few are found faster in a list than in a set. */
+export function addWrites(found: Written[], writes: readonly Written[], most: number): boolean {
+  for (let i = 0; i < writes.length && found.length < most; i++)
+    if (!found.includes(writes[i] as Written)) found.push(writes[i] as Written)
+  return found.length < most
+}
+
 export class Reads {
   /** A stack: a statement that has ended takes its reads away. */
   readonly stack: Read[] = []
@@ -37,10 +44,15 @@ export class Reads {
     return read
   }
 
+  dropFrom(height: number): void {
+    while (this.stack.length > height) this.stack.pop()
+  }
+
   /** Notes a test that has just prevented a send. In a loop, it keeps the reads of the earlier turns. */
-  guarded(test: Omit<SendGuard, 'reads'>): void {
-    const reads = new Set([...this.writes(), ...(this.guards.get(test.line)?.reads ?? [])])
-    this.guards.set(test.line, { ...test, reads: [...reads].slice(0, this.most) })
+  guarded({ prevents, line, code, result }: Omit<SendGuard, 'reads'>): void {
+    const reads = this.writes()
+    addWrites(reads, (this.guards.get(line)?.reads ?? []) as Written[], this.most)
+    this.guards.set(line, { prevents, line, code, result, reads })
   }
 
   /** The lines of the tests that have led here. An `elif` among them may not have been reached. */
@@ -54,11 +66,10 @@ export class Reads {
   /** The nearest reads come first. */
   writes(): Written[] {
     const { stack, most } = this
-    const found = new Set<Written>()
+    const found: Written[] = []
     const first = Math.max(0, stack.length - most * 16)
     for (let i = stack.length - 1; i >= first; i--)
-      for (const write of (stack[i] as Read).writes)
-        if (found.add(write).size === most) return [...found]
-    return [...found]
+      if (!addWrites(found, (stack[i] as Read).writes, most)) break
+    return found
   }
 }

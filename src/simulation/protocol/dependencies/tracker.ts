@@ -18,7 +18,7 @@ import {
 } from './narrowing.ts'
 import { operationsIn } from './operations.ts'
 import type { ReadProbe } from './probe.ts'
-import { Reads } from './reads.ts'
+import { addWrites, Reads } from './reads.ts'
 import { changeWords, recordWords, restartWords, type Words } from './sentences.ts'
 import { latestFirst, READS_MAX, Shadow, textOf, type Written } from './shadow.ts'
 import { comparisonWords } from './verdict.ts'
@@ -45,10 +45,9 @@ interface Handler {
 }
 
 function merged(effects: readonly Effect[]): Written[] {
-  const all = new Set<Written>()
-  for (const { reads } of effects.toReversed())
-    for (const write of reads) if (all.add(write).size === WRITES_MAX) return [...all]
-  return [...all]
+  const all: Written[] = []
+  for (const { reads } of effects.toReversed()) addWrites(all, reads, WRITES_MAX)
+  return all
 }
 
 export class Tracker {
@@ -115,7 +114,9 @@ export class Tracker {
     if (this.isExhausted) return
     const reads = new Reads(this, WRITES_MAX)
     const isFirstBoot = !this.variables.has(at.machine)
-    this.handler = { ...at, reads, isFirstBoot, effects: [], firstLines: isBoot ? new Map() : null }
+    const { machine, host, trigger, record } = at
+    const firstLines = isBoot ? new Map() : null
+    this.handler = { machine, host, trigger, record, reads, isFirstBoot, effects: [], firstLines }
     this.handlers++
     this.hosts.set(at.machine, at.host)
     this.compared = execution.writes
@@ -148,25 +149,34 @@ export class Tracker {
 
   /** Called between statements, with the line that may have changed a variable. */
   executed(line: number): void {
-    const { handler, shadows } = this
+    const { handler } = this
     if (line > 0) this.judged?.lines.add(line)
-    if (!handler || this.compared === execution.writes || this.isExhausted) return
+    if (handler && this.compared !== execution.writes && !this.isExhausted)
+      this.compare(handler, line)
+  }
+
+  private compare(handler: Handler, line: number): void {
+    const { shadows } = this
     this.compared = execution.writes
     const { machine, firstLines } = handler
     const variables = this.variables.get(machine)
-    for (const [name, value] of machine.state.fields) {
+    machine.state.fields.forEach((value, name) => {
       if (firstLines || !variables) {
         if (!firstLines?.has(name)) firstLines?.set(name, line)
-        continue
+        return
       }
       const old = variables.get(name)
-      if (old && shadows.isCurrent(old, value)) continue
-      const note: Note = (change) => {
-        if (!old && handler.isFirstBoot) return null
-        const words = changeWords(machine.id.name, name, this.labelOf(machine, name), change)
-        return this.write(handler, name, line, words)
-      }
-      variables.set(name, this.shadowOf(old, value, note))
+      if (!old || !shadows.isCurrent(old, value))
+        variables.set(name, this.shadowOf(old, value, this.noteOf(handler, name, line, !old)))
+    })
+  }
+
+  private noteOf(handler: Handler, name: string, line: number, isNew: boolean): Note {
+    const { machine, isFirstBoot } = handler
+    return (change) => {
+      if (isNew && isFirstBoot) return null
+      const words = changeWords(machine.id.name, name, this.labelOf(machine, name), change)
+      return this.write(handler, name, line, words)
     }
   }
 

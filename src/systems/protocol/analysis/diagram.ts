@@ -143,10 +143,13 @@ function describeCards(lesson: Lesson, beginOf: BeginOf): void {
 }
 
 function describeStageStates(lesson: Lesson): void {
+  // Most handlers leave their node's rows as they were.
+  const parsed = new Map<string, CardRow[]>()
   for (const [i, { at, machine, rows }] of (lesson.trace.notes?.stageStates ?? []).entries()) {
     // As on the cards, the state after the first boot holds from the start.
     const from = i < lesson.setup.hosts.length && lesson.trace.time(at) === 0 ? 0 : at
-    for (const { label, durable, chips } of JSON.parse(rows) as CardRow[])
+    if (!parsed.has(rows)) parsed.set(rows, JSON.parse(rows))
+    for (const { label, durable, chips } of parsed.get(rows) ?? [])
       lesson.row(from, machine, label.replaceAll('__', ' '), chips, { durable, stageOnly: true })
   }
 }
