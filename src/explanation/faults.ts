@@ -213,7 +213,7 @@ function betweenSends(model: LessonModel, what: Intervention, record: RecordInde
   const label = left
     ? ` between its sends. It has sent ${left}, but not ${stopped}.`
     : ` before it can send ${stopped}.`
-  const drawn = [...crash.drawn, ...unsent.map((each) => each.at), ...sends]
+  const drawn = [...crash.drawn, ...sends]
   return { ...crash, label: crash.label.slice(0, -1) + label, drawn }
 }
 

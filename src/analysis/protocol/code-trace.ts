@@ -120,7 +120,10 @@ export function markedByStep(trace: Trace, prefix: number, step: StepCode): Exec
   const executed =
     handler === undefined ? isLoss && executedAt(trace, prefix) : executedBy(trace, handler)
   if (!executed) return null
+  // A durable variable does not get the value that `init` assigns at a restart.
+  const undone = [...(trace.notes?.dependencies?.kept.get(handler ?? NONE)?.values() ?? [])]
+  const lines = executed.lines.filter((line) => !undone.includes(line) || named?.includes(line))
   const tests =
     conditions.length > 0 ? ` Lines whose conditions led here: ${conditions.join(', ')}.` : ''
-  return { ...executed, named, conditions, sentence: executed.sentence + tests }
+  return { ...executed, lines, named, conditions, sentence: executed.sentence + tests }
 }

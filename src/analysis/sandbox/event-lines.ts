@@ -11,7 +11,7 @@ import { withDiagramNames } from '../lesson/diagram-names.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { injectedIn } from '../lesson/records.ts'
 import { decisionSentence, machineNamer } from '../lesson/work.ts'
-import { actWords, targetEntity } from '../wording/describe-intervention.ts'
+import { actWords, stoppedSend, targetEntity } from '../wording/describe-intervention.ts'
 import { literal } from '../wording/marks.ts'
 import { capital } from '../wording/names.ts'
 import { askedIn, knownAt } from './operation-rows.ts'
@@ -34,7 +34,8 @@ export function actionWords(model: LessonModel, action: Intervention): string {
   if (isTyped(action)) return `you type **${literal(action.text ?? '')}** on ${action.target}`
   const { trace, outages } = model
   const [target, nameOf] = [targetEntity(trace, action), machineNamer(model)]
-  if (target === NONE && actsOn(action.action, 'message') && action.target !== '*')
+  const isUnknown = target === NONE && action.target !== '*' && !stoppedSend(action)
+  if (isUnknown && actsOn(action.action, 'message'))
     return actWords(trace, { ...action, target: 'a message' })
   // An operation's identifier, such as `destroy-all`, is not what its menu calls it.
   const offer = offersOf(model.setup.offers, action.target).find(({ name }) => name === action.text)

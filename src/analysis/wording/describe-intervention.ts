@@ -129,6 +129,12 @@ export function targetName(
   return tap ? `${object} at ${tap}` : nameOf(object)
 }
 
+/** The sender, message and receiver of a crash between sends. Its message may never leave, so only the fault names it. */
+export const stoppedSend = ({ action, target }: Intervention): string[] | undefined =>
+  action === 'crash-before'
+    ? /^([^*/]+)\/([^*@]+)\.\d+(?:@(.+))?$/.exec(target)?.slice(1)
+    : undefined
+
 /** Describes an intervention by the user or by the scenario. */
 export function actWords(
   trace: Trace | null,
@@ -136,6 +142,12 @@ export function actWords(
   who: 'you' | 'the scenario' = 'you',
   nameOf?: (machine: string) => string,
 ): string {
+  const [sender, message, receiver] = stoppedSend(what) ?? []
+  if (sender && message) {
+    const named = nameOf ?? String
+    const copy = literal(message.toUpperCase()) + (receiver ? ` to ${named(receiver)}` : '')
+    return describeAction(who, ['crash', `${named(sender)} just before it sends ${copy}`])
+  }
   const act = ACTS[what.action]
   return describeAction(who, act(targetName(trace, what, nameOf), what.amount ?? 0, what.text))
 }

@@ -85,6 +85,8 @@ test.each(['states(Client)[0].state["answered"]', 'len(history("replies")) > 0']
   'the goal %s is stuck at the handler that did nothing',
   async (goal) => {
     const story = await told(load(stuck(goal)), ['0ms:delay:C/open.1=5ms'])
-    expect(story).toContain('On REQUEST from C, S changes nothing (line 22).')
+    expect(story).toContain(
+      'On REQUEST from C, S changes nothing. It sends nothing, because “self.is_open” is false (line 22).',
+    )
   },
 )

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { markedByStep } from '../../analysis/protocol/code-trace.ts'
 import { handlersOf } from '../../analysis/protocol/handlers.ts'
+import { actionWords } from '../../analysis/sandbox/event-lines.ts'
 import { explainRun, toPrintedExplanation } from '../../cli/explain.ts'
 import { Check } from '../../many-runs/search/check.ts'
 import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
@@ -7,13 +9,14 @@ import { defaultInputs } from '../../scenario/document/default-inputs.ts'
 import { exercises } from '../../scenario/registry/catalogue.ts'
 import doubleCount from '../../testing/fixtures/double-count.py?raw'
 import halfRelayed from '../../testing/fixtures/half-relayed.py?raw'
-import { HALF_SENT } from '../../testing/fixtures/half-sent.ts'
+import { audited, HALF_SENT } from '../../testing/fixtures/half-sent.ts'
 import informedEarly from '../../testing/fixtures/informed-early.py?raw'
 import noWriteBack from '../../testing/fixtures/no-write-back.py?raw'
 import slowLease from '../../testing/fixtures/slow-lease.py?raw'
 import staleRelease from '../../testing/fixtures/stale-release.py?raw'
 import { problemsIn, untoldFaults } from '../../testing/protocols/counterexample-problems.ts'
 import { documentFrom } from '../../testing/protocols/planted.ts'
+import { untoldRestarts } from '../../testing/protocols/step-problems.ts'
 
 /** Explains the first failure that Check finds, and requires that its counterexample is complete. */
 async function explained(document) {
@@ -55,10 +58,11 @@ test('a crash before a send has its handler, its restart, and the test that prev
       ...each,
       sentence: each.sentence.replace(words, ''),
     }))
-    return untoldFaults(run, { ...explanation, steps: [{ ...result, causes }] })
+    const told = { ...explanation, steps: explanation.steps.with(-1, { ...result, causes }) }
+    return [...untoldFaults(run, told), ...untoldRestarts(run, told)]
   }
   expect(without('C restarts')).toEqual(['No step tells “C restarts.”'])
-  expect(without('(line 32)')).toEqual([expect.stringContaining('keeps a restart from sending')])
+  expect(without('(line 32)')).toEqual([expect.stringContaining('keeps a restart from acting')])
 })
 
 test.each(Object.entries(HALF_SENT))('the steps name the faulty line: %s', async (_name, code) => {
@@ -70,13 +74,40 @@ test.each(Object.entries(HALF_SENT))('the steps name the faulty line: %s', async
   expect(explanation.steps.length).toBeLessThanOrEqual(10)
 })
 
+test.each(Object.entries(HALF_SENT))('so do those of a violation: %s', async (_name, code) => {
+  const { story } = await explained(documentFrom(audited(code)))
+  const faulty = code.split('\n').findIndex((line) => line.endsWith('# bug')) + 1
+  expect(story).toContain(`(line ${faulty})`)
+})
+
+test('a restart names what it keeps, and marks no line that would reset it', async () => {
+  const code = audited(
+    HALF_SENT['a loop over a lost list'].replace('in self.left', 'in self.left * self.purged'),
+  )
+  const { run, explanation, story } = await explained(documentFrom(code))
+  expect(story).toMatch(/restarts\. It loses its left.*\(line 6\)\. It keeps its purged\./)
+  const step = explanation.steps.find(({ title }) => title.includes('restarts'))
+  const { trace } = run.model
+  expect(markedByStep(trace, trace.prefix(step.picture.to), step).lines).not.toContain(5)
+})
+
+test('a crash between sends names its node and message, which is drawn at the crash', async () => {
+  const { run } = await explained(documentFrom(HALF_SENT['a timer’s test']))
+  const { model, inputs } = run
+  expect(actionWords(model, inputs.interventions[0])).toMatch(
+    /^you \*\*crash\*\* O just before it sends PURGE to C\d$/,
+  )
+  const { at } = model.unfolded.all.find(({ label }) => label.startsWith('not sent'))
+  expect(at).toBe(model.outages[0].at)
+})
+
 test('the requirement rejects a step that marks other code, and an untold silence', async () => {
   const document = documentFrom(HALF_SENT['a timer’s test'])
   const { run, explanation } = await explained(document)
   const { handler } = explanation.steps[2]
   const steps = explanation.steps.map((step) => ({ ...step, handler }))
   expect(problemsIn(document, run, { ...explanation, steps }).join('\n')).toMatch(
-    /not mark the lines that it names.*restarts.* marks the code of C\d.*line 13 keeps O from meeting/s,
+    /not mark the lines that it names.*restarts.* marks the code of C\d.*line 13 keeps O from avoiding/s,
   )
 })
 

@@ -1,6 +1,6 @@
-/** A goal can fail by a message that is never sent. The tests that have prevented it are then links of the chain. */
+/** An invariant can fail by a message that is never sent. The tests that have prevented it are then links of the chain. */
 import { indexesOf } from '../../analysis/lesson/records.ts'
-import { type Handler, handlerAt, handlersOf } from '../../analysis/protocol/handlers.ts'
+import { type Handler, handlerAt, handlersOf, timerOf } from '../../analysis/protocol/handlers.ts'
 import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { literal } from '../../analysis/wording/marks.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -10,6 +10,7 @@ import type { Trace } from '../../simulation/trace/trace.ts'
 import type { Fault } from '../faults.ts'
 import type { Root } from './chain.ts'
 import { recordOf } from './effects.ts'
+import type { Failure } from './roots.ts'
 import { timersSetBy } from './timers.ts'
 
 /** The handler with which a node restarts. */
@@ -28,6 +29,16 @@ export const crashedIn = (trace: Trace, { intervention, at, node }: Fault): Hand
 /** A restart's losses are not its doing. */
 const isIdle = ({ writes, sends }: Handler): boolean =>
   sends.length === 0 && writes.every(({ verb }) => verb === 'loses')
+
+/** The lines of the tests after which a handler has neither written, nor sent, nor set a timer. */
+export function idleTests(trace: Trace, handler: Handler): number[] {
+  if (!isIdle(handler) || timersSetBy(trace, handler).length > 0) return []
+  const tests = trace.notes?.dependencies?.conditions.get(handler.at) ?? []
+  return handler.lines
+    .split(',')
+    .map(Number)
+    .filter((line) => tests.includes(line))
+}
 
 /** The tests that have kept a handler from sending anything, or else a start or an idle handler from setting any timer. */
 export function guardsOf(trace: Trace, handler: Handler): readonly SendGuard[] {
@@ -48,12 +59,13 @@ function handlerOf(trace: Trace, root: Root): Handler | undefined {
 }
 
 /**
- * What an unmet goal rests on besides its `roots`: the handlers that crash before their messages have left, those that
- * do nothing to repair a fault, and the tests that silence a restart, a timer or a root. Of the handlers in which one
- * node runs the same lines, the last stands for all.
+ * What a failure rests on besides its `roots`: the handlers that do nothing to repair a fault, and the tests that
+ * silence them or a restart. An unmet goal also rests on the handlers that crash before their messages have left, and on
+ * the tests that silence a root. Of the handlers in which one node runs the same lines, the last stands for all.
  */
 export function silentRoots(
   trace: Trace,
+  { witness, stuck }: Failure,
   roots: readonly Root[],
   faults: readonly Fault[],
 ): Root[] {
@@ -63,9 +75,9 @@ export function silentRoots(
   const paths = new Set(told.map(pathOf))
   const since = faults[0]?.at ?? 0
   const later = lastOfAlike(
-    handlersOf(trace).filter(
-      (each) => each.at > since && each.name !== 'start' && !paths.has(pathOf(each)),
-    ),
+    handlersOf(trace)
+      .filter(({ at }) => at > since && at < witness)
+      .filter((each) => each.name !== 'start' && !paths.has(pathOf(each))),
   )
   const restarts = faults.flatMap((fault) => restartOf(trace, fault) ?? [])
   // Unless a node has restarted, an ignored message is usually a late answer, and an empty list is work that is done.
@@ -80,12 +92,19 @@ export function silentRoots(
       : guards.filter(({ result }) => result !== 'empty')
     return message === NONE && Boolean(tests?.length)
   }
-  const repairing = later.filter(mayRepair)
-  const silent = [...lastOfAlike(told), ...repairing, ...restarts]
   const crashing = faults.flatMap((fault) => crashedIn(trace, fault) ?? [])
+  // A violation rests on what has happened, unless a crash has left work undone.
+  const isRecovery = (handler: Handler): boolean =>
+    (crashing.some(({ at }) => at < handler.at) && guardsOf(trace, handler).length > 0) ||
+    (timerOf(handler) !== undefined &&
+      isIdle(handler) &&
+      restarts.some(({ at, host }) => at < handler.at && host === handler.host))
+  const repairing = later.filter((each) => mayRepair(each) && (stuck || isRecovery(each)))
+  const silent = [...(stuck ? lastOfAlike(told) : []), ...repairing, ...restarts]
   return [
-    ...crashing.filter(({ writes }) => writes.length > 0),
+    ...crashing.filter(({ writes }) => stuck && writes.length > 0),
     ...repairing.filter(isIdle),
+    ...restarts.filter((each) => !guardsOf(trace, each)[0] && idleTests(trace, each)[0]),
     ...silent.flatMap((handler) => guardsOf(trace, handler)),
   ]
 }

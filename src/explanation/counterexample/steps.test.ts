@@ -151,7 +151,7 @@ run_for(95)
 `
   const steps = texts(await told(protocol, ['0ms:lose:S/answer.1@C']))
   expect(steps).toContain(
-    'On ASK from C, S changes nothing (line 17). It sends nothing, because “self.seen” is true (line 16).',
+    'On ASK from C, S changes nothing. It sends nothing, because “self.seen” is true (line 16).',
   )
   expect(steps.at(-1)).toContain('At the end of the run, “states(Client)[0].done” is false.')
 })

@@ -78,7 +78,7 @@ function stopsOf(context: Context, failure: Failure, named: readonly Fault[]): S
   const { witness, last } = failure
   const needed = named.filter(({ at }) => at <= witness)
   const roots = rootsOfFailure(context, failure)
-  const silent = failure.stuck ? silentRoots(model.trace, roots, needed) : []
+  const silent = silentRoots(model.trace, failure, roots, needed)
   const chain = chainOf(model, [...roots, ...silent]).map((link) =>
     withLateTimers(model.trace, link, needed, witness),
   )

@@ -5,7 +5,7 @@ import { joinWithAnd } from '../../analysis/wording/describe-intervention.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { Context } from '../context.ts'
-import type { PictureEvent } from '../events.ts'
+import { type PictureEvent, reasonOf } from '../events.ts'
 import type { Fault } from '../faults.ts'
 import { stoppedBy } from '../list.ts'
 import type { Link } from './chain.ts'
@@ -22,7 +22,13 @@ export function lossStops({ run }: Context, losses: readonly PictureEvent[]): St
   if (!last || !message) return []
   const { record, sender, line } = message
   const receivers = joinWithAnd(losses.flatMap(({ node }) => node?.name ?? []))
-  const sentence = `${messageWords(trace, [trace.entity(record)])} from ${sender} does not reach ${receivers}${lineWords([line])}.`
+  const reasons = [...groupBy(losses, reasonOf)].flatMap(([reason, its]) => {
+    const names = joinWithAnd(its.flatMap(({ node }) => node?.name ?? []))
+    if (reason === 'host down') return `${names} ${its.length > 1 ? 'are' : 'is'} down`
+    return reason === 'cut off' ? `${sender} is cut off from ${names}` : []
+  })
+  const why = reasons.length > 0 ? `, because ${joinWithAnd(reasons)}` : ''
+  const sentence = `${messageWords(trace, [trace.entity(record)])} from ${sender} does not reach ${receivers}${lineWords([line])}${why}.`
   return [
     {
       ...{ at: last.at, sentence, machine: last.node?.name, isFault: false },

@@ -21,9 +21,9 @@ import type { Context } from '../context.ts'
 import type { Fault } from '../faults.ts'
 import { messageName } from '../sentences.ts'
 import type { Link } from './chain.ts'
-import { type Effect, isWrite, recordOf } from './effects.ts'
+import { type Effect, isWrite, readsOf, recordOf } from './effects.ts'
 import { lossesAt, overwrittenBy } from './overwritten.ts'
-import { crashedIn, restartOf, silenceWords } from './silence.ts'
+import { crashedIn, idleTests, restartOf, silenceWords } from './silence.ts'
 import { timersEndedBy, timersSetBy, timerWords } from './timers.ts'
 
 /** A stop is one step of a counterexample: a handler, a fault, or a message that a fault stops. */
@@ -123,7 +123,20 @@ function triggerWords(trace: Trace, { handler, votes }: Link): string {
   if (handler.message === NONE) return `On its **${timerOf(handler)}** timer`
   const frames = [...votes, handler].map(({ message }) => message)
   const senders = new Set(frames.map((frame) => trace.nameOf(trace.parentOf(frame))))
-  return `On ${messageWords(trace, frames)} from ${joinWithAnd([...senders].sort())}`
+  return `On ${messageWords(trace, frames)} from ${joinWithAnd([...senders])}`
+}
+
+/** No line is at work where nothing changes, so the sentence cites the tests, unless its guards follow. */
+function withoutDeeds(trace: Trace, { handler, guards }: Link): ReturnType<typeof deedsOf> {
+  const [cancels] = timerWords('cancels', timersEndedBy(trace, handler))
+  const tests = idleTests(trace, handler)
+  if (!cancels && guards.length > 0) return { deeds: 'changes nothing', lines: [] }
+  if (!cancels && tests.length > 0)
+    return { deeds: `changes nothing after its test${tests.length > 1 ? 's' : ''}`, lines: tests }
+  return {
+    deeds: cancels ?? 'changes nothing',
+    lines: handler.lines.split(',').map(Number).slice(-1),
+  }
 }
 
 /** What a handler does, and in which lines. Its timers are named if it does nothing else, or if one leads to the failure. */
@@ -151,11 +164,7 @@ function deedsOf(
     words.push('stops with an error')
     lines.push(summary.error.line)
   }
-  if (words.length === 0)
-    return {
-      deeds: timerWords('cancels', timersEndedBy(trace, handler))[0] ?? 'changes nothing',
-      lines: order.slice(-1),
-    }
+  if (words.length === 0) return withoutDeeds(trace, link)
   const deeds =
     words.length > 2 || timers.length > 0
       ? joinWithAnd(words)
@@ -205,7 +214,7 @@ export function handlerStop(context: Context, link: Link): Stop {
     sentence: `${triggerWords(trace, link)}, ${handler.node} ${act}${late.join('')}${why}`,
     machine: handler.node,
     isFault: false,
-    lines: isOnlySilent ? guarding : lines,
+    lines: isOnlySilent || lines.length === 0 ? guarding : lines,
     writes,
     drawn: [...received, ...sent],
     anchors: [...(label ? [place] : []), handler.at, ...sent, ...received],
@@ -231,6 +240,21 @@ function lossWords(named: readonly Write[], more: number): string {
   return `loses its ${joinWithAnd(more > 0 ? [...names, `${more} more`] : names)}`
 }
 
+/** Names the durable variables that the chain writes before a restart, and reads after it. */
+function keptWords(model: LessonModel, fault: Fault, chain: readonly Link[]): string {
+  const start = restartOf(model.trace, fault)
+  const kept = start && model.trace.notes?.dependencies?.kept.get(start.at)
+  const names = chain
+    .filter(({ handler }) => handler.host === start?.host && handler.at >= start.at)
+    .flatMap(({ handler, effects, guards }) => [
+      ...(effects.length > 0 ? effects : [handler.at]).flatMap((each) => readsOf(model, each)),
+      ...guards.flatMap(({ reads }) => reads),
+    ])
+    .filter(({ record, variable }) => record < fault.at && kept?.has(variable))
+    .map(({ variable }) => variable)
+  return names.length > 0 ? ` It keeps its ${joinWithAnd([...new Set(names)])}.` : ''
+}
+
 /** Variables that `init` does not assign have no write at a restart, but the crash has stated their loss. */
 function statedLoss(model: LessonModel, { intervention, at }: Fault): string {
   if (intervention.action !== 'reboot') return ''
@@ -251,10 +275,11 @@ export function restartLink(trace: Trace, fault: Fault, chain: readonly Link[]):
 /** What a restarted node does at its start, besides losing values, if that has no stop of its own. */
 function startStop(context: Context, link: Link, others: readonly Stop[]): Stop | undefined {
   const { handler, timers, guards } = link
-  if (others.some(({ at }) => at === lastRecordOf(context.run.model.trace, handler)))
-    return undefined
+  const { trace } = context.run.model
+  if (others.some(({ at }) => at === lastRecordOf(trace, handler))) return undefined
   const effects = link.effects.filter((each) => !isWrite(each) || each.verb !== 'loses')
-  if (effects.length + timers.length + guards.length === 0) return undefined
+  const told = [...effects, ...timers, ...guards, ...idleTests(trace, handler)]
+  if (told.length === 0) return undefined
   const writes = effects.filter(isWrite)
   return handlerStop(context, { ...link, handler: { ...handler, writes }, effects })
 }
@@ -308,7 +333,7 @@ export function faultStops(
     const lines = distinctAscending(writes.map(({ line }) => line))
     const start = writes[0] && handlerAt(trace, writes[0].record)
     const loses = start
-      ? ` It ${lossWords(writes, more)}${lineWords(lines)}.`
+      ? ` It ${lossWords(writes, more)}${lineWords(lines)}.${keptWords(model, fault, chain)}`
       : statedLoss(model, fault)
     const then = restart && startStop(context, restart, between)
     // A crash between sends also needs the marks of the copies that have not left.

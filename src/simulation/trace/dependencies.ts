@@ -76,6 +76,8 @@ export interface Dependencies {
   readonly guards: ReadonlyMap<RecordIndex, readonly SendGuard[]>
   /** By the record that reports it. */
   readonly unsent: ReadonlyMap<RecordIndex, Unsent>
+  /** By the record of a restart's `start`: the durable variables, with the lines of `init` whose values they replace. */
+  readonly kept: ReadonlyMap<RecordIndex, ReadonlyMap<string, number>>
   /** In the order in which they happen. */
   readonly writes: readonly Write[]
   /** By the record of a violation. */

@@ -3,7 +3,7 @@
  * reader gets them with what the run has noted, and imports nothing that chooses them.
  */
 import { sentMessage } from '../../analysis/protocol/code-trace.ts'
-import { type Handler, handlerAt, handlersOf } from '../../analysis/protocol/handlers.ts'
+import { type Handler, handlerAt } from '../../analysis/protocol/handlers.ts'
 import { withoutMarks } from '../../analysis/wording/marks.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { explainRun } from '../../cli/explain.ts'
@@ -16,7 +16,7 @@ import type { Write } from '../../simulation/trace/dependencies.ts'
 import type { RecordIndex } from '../../simulation/trace/record.ts'
 import type { RunInputs } from '../../simulation/trace/run-inputs.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
-import { unmarkedLines, untoldSilences } from './step-problems.ts'
+import { mayRecover, unmarkedLines, untoldRestarts, untoldSilences } from './step-problems.ts'
 
 /** A write, or the record at which a message is sent. */
 type Effect = Write | RecordIndex
@@ -139,7 +139,15 @@ export function problemsIn(
   const tested = steps.flatMap((step) => behindConditions(trace, code, step))
   const links = linksBehind(trace, steps, [...tested, ...lastOfEachVariable(trace, read)])
   const missing = [...links].filter((effect) => !isTold(trace, steps, effect))
-  const ancestors = ancestorsOf(trace, [explanation.witness, ...read.map(recordOf)])
+  // A violation also depends on the tests that prevent a recovery.
+  const silences = steps
+    .filter(({ handler, conditions }) => conditions?.[0] && handler.sends.length === 0)
+    .filter(({ handler }) => mayRecover(trace, handler))
+    .flatMap(({ handler: { at } }) => [
+      at,
+      ...(trace.notes?.dependencies?.guards.get(at) ?? []).flatMap(({ reads }) => reads),
+    ])
+  const ancestors = ancestorsOf(trace, [explanation.witness, ...read, ...silences].map(recordOf))
   // A goal fails by what has not happened, and the run notes no dependency on that.
   const judged = result.isAtEnd ? [] : steps.filter(({ isFault }) => !isFault)
   return [
@@ -151,6 +159,7 @@ export function problemsIn(
       .filter(({ handler }) => !ancestors.has(handler))
       .map(({ sentence }) => `The violation does not depend on “${sentence}”`),
     ...unmarkedLines(run, explanation),
+    ...untoldRestarts(run, explanation),
     ...untoldSilences(document, run, explanation),
   ]
 }
@@ -159,23 +168,14 @@ export function problemsIn(
 const withoutMessages = (sentence: string): string =>
   sentence.replace(/\*\*.+?\*\*(\(.*?\)(?= (from|to) |\.$))?/g, '')
 
-/** Check's shrinking leaves no idle fault, so each needs a step. An unmet goal also needs the reason of a silent restart. */
+/** Check's shrinking leaves no idle fault, so each needs a step. */
 export function untoldFaults(run: ExplainedRun, { steps, witness }: Explanation): string[] {
-  const { trace } = run.model
-  const result = steps.at(-1)
-  const sentences = (result?.causes ?? []).map(({ sentence }) => sentence)
+  const sentences = (steps.at(-1)?.causes ?? []).map(({ sentence }) => sentence)
   const faults = faultsOf(run, null).filter(({ at, isChange }) => isChange && at <= witness)
-  return faults.flatMap(({ label, at, intervention }) => {
+  return faults.flatMap(({ label }) => {
     const begins = withoutMessages(label).slice(0, -1)
-    const own = sentences.filter((sentence) => withoutMessages(sentence).startsWith(begins))
-    if (own.length === 0) return `No step tells “${label}”`
-    const start = handlersOf(trace).find((handler) => handler.at >= at)
-    const isSilent = intervention.action === 'reboot' && start?.sends.length === 0
-    const guards = isSilent && result?.isAtEnd && trace.notes?.dependencies?.guards.get(start.at)
-    return (guards || [])
-      .filter(({ prevents }) => prevents === 'send')
-      .filter(({ line }) => !own.some((sentence) => sentence.includes(`(line ${line})`)))
-      .map(({ code }) => `No step tells that “${code}” keeps a restart from sending.`)
+    const isTold = sentences.some((sentence) => withoutMessages(sentence).startsWith(begins))
+    return isTold ? [] : `No step tells “${label}”`
   })
 }
 

@@ -8,6 +8,8 @@ import type { ExplainedRun, Explanation } from '../../explanation/explanation.ts
 import { faultsOf } from '../../explanation/faults.ts'
 import { runSeed } from '../../many-runs/search/swarm.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { NONE } from '../../simulation/trace/record.ts'
+import type { Trace } from '../../simulation/trace/trace.ts'
 
 const numbersIn = (lines: string): number[] => lines.match(/\d+/g)?.map(Number) ?? []
 
@@ -29,8 +31,12 @@ export function unmarkedLines(
     if (marked && !sentence.includes(marked.node))
       return `“${sentence}” marks the code of ${marked.node}.`
     const isBetweenSends = /^\S+ crashes (between its sends|before it can send)/.test(sentence)
-    if (isBetweenSends && !crashing.some(({ lines }) => lines === marked?.lines.join()))
+    if (isBetweenSends && !crashing.some(({ at }) => at === step.handler))
       return `“${sentence}” does not mark the handler that crashes.`
+    const kept = trace.notes?.dependencies?.kept.get(step.handler ?? -1) ?? []
+    for (const [name, line] of kept)
+      if (marked?.lines.includes(line) && !named.includes(line))
+        return `“${sentence}” marks line ${line}, although ${name} is kept.`
     const host = trace.find(marked?.node ?? '')
     return /^(On|At its start,) /.test(sentence) && isDownAt(trace, host, prefix)
       ? `“${sentence}” shows its node as crashed.`
@@ -38,7 +44,51 @@ export function unmarkedLines(
   })
 }
 
+/** A restart that does nothing names and marks the tests that keep it from sending, or else from setting a timer. */
+export function untoldRestarts({ model: { trace } }: ExplainedRun, told: Explanation): string[] {
+  const { kept, guards } = trace.notes?.dependencies ?? {}
+  const causes = told.steps.at(-1)?.causes ?? []
+  return causes.flatMap(({ sentence, at, isFault }, i) => {
+    const start = handlerAt(trace, at)
+    if (!isFault || !/restarts\./.test(sentence) || !start || !kept?.has(start.at)) return []
+    const isCutShort = indexesOf(trace, 'messageUnsent').some(
+      (each) => handlerAt(trace, each) === start,
+    )
+    if (start.sends.length > 0 || isCutShort) return []
+    const all = guards?.get(start.at) ?? []
+    const ofSends = all.filter(({ prevents }) => prevents === 'send')
+    const isSetting = trace.notes?.timers?.some(({ from }) => from === start.at)
+    const isNamed = (line: number): boolean =>
+      causes.some(
+        (cause, j) =>
+          j >= i &&
+          told.steps[j]?.handler === start.at &&
+          told.steps[j].conditions?.includes(line) &&
+          cause.sentence.includes(`(line ${line})`),
+      )
+    return (ofSends.length > 0 || isSetting ? ofSends : all)
+      .filter(({ line }) => !isNamed(line))
+      .map(({ code }) => `No step tells that “${code}” keeps a restart from acting.`)
+  })
+}
+
 const TEST = /^(\s*(?:el)?if )(.*):(\s*#.*)?$/
+
+/** Whether it is the start or a timer of a restarted node, or a test silences it after a crash between sends. */
+export function mayRecover(trace: Trace, { at, host, message }: Handler): boolean {
+  const { kept, guards } = trace.notes?.dependencies ?? {}
+  const hasRestarted = [...(kept?.keys() ?? [])].some(
+    (start) => start <= at && trace.entity(start) === host,
+  )
+  const isHalfSent = indexesOf(trace, 'messageUnsent').some((each) => each < at)
+  const ends = [host, ...(message === NONE ? [] : [trace.parentOf(message)])]
+  const concernsRestart = [...(kept?.keys() ?? [])].some((start) =>
+    ends.includes(trace.entity(start)),
+  )
+  return message === NONE
+    ? hasRestarted || (isHalfSent && Boolean(guards?.has(at)))
+    : isHalfSent && concernsRestart && Boolean(guards?.has(at))
+}
 
 /** The code in which one test has the opposite result, but only at one instant. */
 function withOpposite(code: readonly string[], line: number, ns: number): string {
@@ -49,36 +99,42 @@ function withOpposite(code: readonly string[], line: number, ns: number): string
 
 /**
  * A handler that at most renews its own timer after the last fault needs a step, if the opposite result of one of its tests
- * meets the goal. Further runs decide that. One step stands for all handlers that execute the same lines.
+ * avoids the failure. Further runs decide that. One step stands for all handlers that execute the same lines.
+ * Almost any change of a run avoids a violation, so there only the handlers count that could recover from a crash.
  */
 export function untoldSilences(
   document: ScenarioDocument,
   run: ExplainedRun,
-  { steps }: Explanation,
+  { steps, witness }: Explanation,
 ): string[] {
-  if (!steps.at(-1)?.isAtEnd) return []
   const { trace } = run.model
   const code = document.protocol?.split('\n') ?? []
-  const told = steps
-    .slice(0, -1)
-    .flatMap((step) => markedByStep(trace, trace.prefix(step.picture.to), step)?.lines.join() ?? [])
-  const since = faultsOf(run, null).at(-1)?.at ?? 0
-  const idle = handlersOf(trace).filter(
-    ({ at, name, sends, writes, lines }) =>
-      at > since &&
-      sends.length === 0 &&
-      writes.every(({ verb }) => verb === 'loses') &&
-      !trace.notes?.timers?.some((timer) => timer.from === at && `on_${timer.name}` !== name) &&
-      !told.includes(lines),
+  const told = steps.flatMap(({ handler }) =>
+    handler === undefined ? [] : handlerAt(trace, handler)?.lines,
   )
-  const meetsGoal = ({ at }: Handler, line: number): boolean => {
+  const since = faultsOf(run, null).at(-1)?.at ?? 0
+  const mayMatter = (each: Handler): boolean => steps.at(-1)?.isAtEnd || mayRecover(trace, each)
+  const idle = handlersOf(trace)
+    .filter(mayMatter)
+    .filter(
+      ({ at, name, sends, writes, lines }) =>
+        at > since &&
+        at < witness &&
+        sends.length === 0 &&
+        writes.every(({ verb }) => verb === 'loses') &&
+        !trace.notes?.timers?.some((timer) => timer.from === at && `on_${timer.name}` !== name) &&
+        !told.includes(lines),
+    )
+  const avoidsFailure = ({ at }: Handler, line: number): boolean => {
     const protocol = withOpposite(code, line, trace.time(at))
     const { failures, alarms } = runSeed({ ...document, protocol }, run.inputs)
     return failures.length + alarms.length === 0
   }
   return [...groupBy(idle, ({ node, lines }) => `${node} ${lines}`).values()].flatMap(([first]) =>
     numbersIn(first?.lines ?? '')
-      .filter((line) => TEST.test(code[line - 1] ?? '') && meetsGoal(first as Handler, line))
-      .map((line) => `No step tells that line ${line} keeps ${first?.node} from meeting the goal.`),
+      .filter((line) => TEST.test(code[line - 1] ?? '') && avoidsFailure(first as Handler, line))
+      .map(
+        (line) => `No step tells that line ${line} keeps ${first?.node} from avoiding the failure.`,
+      ),
   )
 }

@@ -67,7 +67,9 @@ describe('a counterexample shows its cause', () => {
 
   test('it lists and draws the request that a crash stops', async () => {
     const { story, diagram } = await counterexample(usersDocument('chain.py'), ['0ns:crash:R1'], 3)
-    expect(story).toContain("WRITE(key='x', value=1) from C does not reach R1 (line 80).")
+    expect(story).toContain(
+      "WRITE(key='x', value=1) from C does not reach R1 (line 80), because R1 is down.",
+    )
     expect(labelsIn(diagram)).toContain('C: WRITE x, 1')
   })
 

@@ -56,6 +56,7 @@ export class Tracker {
   private readonly table = new Map<RecordIndex | Written, readonly Written[]>()
   private readonly conditions = new Map<RecordIndex | Written, readonly number[]>()
   private readonly guards = new Map<RecordIndex, readonly SendGuard[]>()
+  private readonly kept = new Map<RecordIndex, ReadonlyMap<string, number>>()
   private readonly writes: Written[] = []
   private readonly evidence = new Map<RecordIndex, Evidence>()
   /** While an invariant is evaluated: the lines and the variables that it has read. */
@@ -86,6 +87,7 @@ export class Tracker {
       conditions: this.conditions,
       guards: this.guards,
       unsent: this.unsent,
+      kept: this.kept,
     }
   }
 
@@ -130,8 +132,15 @@ export class Tracker {
     const { machine, firstLines } = handler
     const before = this.variables.get(machine)
     const variables = new Map<string, Shadow>()
+    const { durable } = machine.id.kind
+    if (before)
+      this.kept.set(
+        handler.record,
+        new Map(durable.map((name) => [name, firstLines?.get(name) ?? 0])),
+      )
     handler.firstLines = null
     handler.reads.stack.length = 0
+    handler.reads.lastTest = []
     for (const [name, value] of machine.state.fields) {
       const old = before?.get(name)
       let loss: Written | undefined
@@ -251,7 +260,7 @@ export class Tracker {
       if (at === record || its.length > 1)
         for (const { write, reads } of its) if (write) this.table.set(write, reads)
     }
-    if (effects.length === 0) reads.stack.push(...reads.lastTest)
+    if (effects.every(({ write }) => write?.verb === 'loses')) reads.stack.push(...reads.lastTest)
     this.conditions.set(record, reads.tests())
     if (reads.guards.size > 0)
       this.guards.set(

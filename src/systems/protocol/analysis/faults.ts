@@ -26,13 +26,12 @@ export function describeFaults(lesson: Lesson): void {
     if (record.host) lesson.mark(record, record.host, `error in line ${record.line}`, 'loss')
 }
 
-/** A copy that has not left has no arrow, so its sender's lane names it. */
+/** A copy that has not left has no arrow, so its sender's lane names it at the crash, after all that the handler has done. */
 function describeUnsent(lesson: Lesson): void {
   const { trace } = lesson
-  for (const { index, action } of lesson.records('intervention')) {
-    const unsent = action === 'crash-before' ? unsentBy(trace, index) : []
+  for (const { index: at } of lesson.records('crash')) {
+    const unsent = unsentBy(trace, trace.cause(at))
     for (const copies of groupBy(unsent, ({ label }) => label).values()) {
-      const { at } = copies[0] as (typeof copies)[number]
       const [phrase] = copyPhrases(copies, ({ label }) => label)
       lesson.mark(at, trace.entity(at), `not sent: ${phrase}`, 'loss')
     }

@@ -7,6 +7,7 @@ import { count, groupDigits, moment } from '../../../analysis/wording/numbers.ts
 import type { Counterexample } from '../../../many-runs/search/results/check.ts'
 import { changedParameters, valuesOf } from '../../../scenario/document/parameters.ts'
 import { fitsLink, tooManyFaults } from '../../../sharing/links/interventions.ts'
+import { episodesOf } from '../../../simulation/trace/actions.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
 import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
@@ -108,6 +109,8 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
   const isRepaired = isRepeat && record === NONE
   const missed = summary?.didNotApply.length ?? 0
   const faults = faultCount(inputs)
+  // Check leaves out a fault only together with its repair, so the repair alone may be needless.
+  const hasRepair = episodesOf(inputs.interventions).some((episode) => episode.length > 1)
   return (
     <>
       {fitsLink(inputs.interventions) ? null : (
@@ -136,7 +139,9 @@ export function RunStory({ run, found, goTo }: Props & Pick<CodeHandle, 'goTo'>)
         {record !== NONE && faults === 0 && run.given === 0 ? (
           <p className="check-note">It happens without any fault.</p>
         ) : null}
-        {found && faults > 1 ? <p className="check-note">No fault can be left out.</p> : null}
+        {found && faults > 1 && !hasRepair ? (
+          <p className="check-note">No fault can be left out.</p>
+        ) : null}
       </div>
       {missed > 0 ? <p className="check-note">{count(missed, 'fault')} had no effect.</p> : null}
       {(record === NONE || missed > 0) && faults > 0 ? (

@@ -57,15 +57,15 @@ export function ExperimentPager(): ReactElement | null {
   const count = useApp((s) => explanationHere(s)?.steps.length ?? 0)
   const index = useApp(experimentIndex)
   const isDecided = useApp(isAtResult)
+  // The end of a run with an unmet goal follows the numbered steps.
+  const numbered = useApp((s) => count - (explanationHere(s)?.steps.at(-1)?.isAtEnd ? 1 : 0))
   if (count < 2) return null
   return (
     <div className="experiment-pager">
       <Button look="line" aria-disabled={index === 0} onClick={() => pageExperiment(store, -1)}>
         Back
       </Button>
-      <span>
-        {index + 1} of {count}
-      </span>
+      <span>{index < numbered ? `${index + 1} of ${numbered}` : 'End'}</span>
       <Button look="line" aria-disabled={isDecided} onClick={() => pageExperiment(store, 1)}>
         Next
       </Button>
