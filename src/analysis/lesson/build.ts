@@ -11,7 +11,7 @@ import { bySending } from './by-sending.ts'
 import { fillChips } from './chips.ts'
 import type { DeclaredBar } from './declared-bar.ts'
 import { addDefaults, partitionsOf, splitLocalLanes } from './defaults.ts'
-import type { Lesson, LessonDescription, LessonRun } from './description.ts'
+import type { Arrival, Lesson, LessonDescription, LessonRun } from './description.ts'
 import { Draft, type DraftItem, lessonFor } from './draft.ts'
 import { eventSentences } from './events.ts'
 import { withRequests, withWaits } from './exchanges.ts'
@@ -78,36 +78,50 @@ function fillCards(draft: Draft, nodes: Nodes, outages: readonly Outage[]): void
   }
 }
 
-function resolve(
+type Find = (where: DraftItem['where']) => LessonNode | undefined
+
+/** Undefined if the item has no place in the picture. */
+function resolveItem(
+  { trace }: LessonRun,
+  item: DraftItem,
+  find: Find,
+  outages: readonly Outage[],
+): Item | undefined {
+  const node = find(item.where)
+  if (!node || item.at === NONE) return undefined
+  const arrivals: Arrival<LessonNode>[] = []
+  // A frame that the user holds has neither arrived nor been lost.
+  const held: LessonNode[] = []
+  let end = item.end ?? item.at
+  for (const arrival of item.arrivals ?? []) {
+    const to = find(arrival.to)
+    if (!to || to === node) continue
+    if (arrival.lost === 'held') held.push(to)
+    else {
+      arrivals.push({ ...arrival, to })
+      end = Math.max(end, arrival.at)
+    }
+  }
+  if (item.arrivals?.length && arrivals.length + held.length === 0) return undefined
+  if (item.type === 'span' && !item.durable)
+    end = Math.min(
+      end,
+      outages.find(({ host, at }) => host === node.host && at > item.at)?.at ?? NONE,
+    )
+  const via = item.via?.flatMap((where) => find(where) ?? []) ?? []
+  const underWayTo = held[0] ? held : item.underWayTo?.flatMap((where) => find(where) ?? [])
+  const entity = trace.entity(item.at)
+  // Items have many shapes, which a spread copies far more slowly.
+  return Object.assign({}, item, { node, arrivals, via, underWayTo, end, entity })
+}
+
+const resolve = (
   run: LessonRun,
   drafts: readonly DraftItem[],
-  find: (where: DraftItem['where']) => LessonNode | undefined,
+  find: Find,
   outages: readonly Outage[],
-): Item[] {
-  return drafts.flatMap((item) => {
-    const node = find(item.where)
-    if (!node || item.at === NONE) return []
-    const outcomes = (item.arrivals ?? []).flatMap((arrival) => {
-      const to = find(arrival.to)
-      return to && to !== node ? [{ ...arrival, to }] : []
-    })
-    if (item.arrivals?.length && outcomes.length === 0) return []
-    // A frame that the user holds has neither arrived nor been lost.
-    const held = outcomes.filter(({ lost }) => lost === 'held').map(({ to }) => to)
-    const arrivals = outcomes.filter(({ lost }) => lost !== 'held')
-    let end = Math.max(item.end ?? item.at, ...arrivals.map(({ at }) => at))
-    if (item.type === 'span' && !item.durable)
-      end = Math.min(
-        end,
-        outages.find(({ host, at }) => host === node.host && at > item.at)?.at ?? NONE,
-      )
-    const via = item.via?.flatMap((where) => find(where) ?? []) ?? []
-    const underWayTo = held[0] ? held : item.underWayTo?.flatMap((where) => find(where) ?? [])
-    const entity = run.trace.entity(item.at)
-    // Items have many shapes, which a spread copies far more slowly.
-    return Object.assign({}, item, { node, arrivals, via, underWayTo, end, entity })
-  })
-}
+): Item[] =>
+  drafts.map((item) => resolveItem(run, item, find, outages)).filter((item) => item !== undefined)
 
 function lanesOf(
   { trace }: LessonRun,
@@ -115,9 +129,8 @@ function lanesOf(
   items: readonly Item[],
   outages: readonly Outage[],
 ): LessonNode[] {
-  const used = new Set(
-    items.flatMap(({ node, arrivals }) => [node, ...arrivals.map(({ to }) => to)]),
-  )
+  const used = new Set(items.map(({ node }) => node))
+  for (const { arrivals } of items) for (const { to } of arrivals) used.add(to)
   const isDisk = ({ id }: LessonNode): boolean => trace.typeOf(trace.find(id)) === EntityType.disk
   for (const { host } of outages) {
     const node = nodes.find(host, 'lane')
@@ -256,7 +269,7 @@ function modelOf(run: LessonRun, lesson: Lesson, draft: Draft): LessonModel {
   const cards = nodes.all.filter((node) => nodes.has(node, 'card'))
   const { since = 0 } = run
   const recent = recentItems(run, draft)
-  const laneOf = (where: DraftItem['where']): LessonNode | undefined => nodes.find(where, 'lane')
+  const laneOf: Find = (where) => nodes.find(where, 'lane')
   const described = resolve(run, recent, laneOf, outages)
   const lanes = lanesOf(run, nodes, described, outages)
   const takes = draft.takes.map((take) => ({ ...take, node: nodes.find(take.where, 'lane') }))

@@ -1,5 +1,6 @@
 /** Processes and transactions as chips in their machines, and the marks of their groups. */
 
+import { countBelow } from '../../base/search.ts'
 import { EntityType } from '../../simulation/trace/entities.ts'
 import { Field, PROCESS_STATES } from '../../simulation/trace/fields.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
@@ -113,16 +114,10 @@ function addTransactions(trace: Trace, { chips }: ChipDraft): void {
   for (const chip of found.reverse()) chips.push(chip)
 }
 
+/** The chips are in the order of their starts. */
 function mostAtOnce(chips: readonly CardChip[]): number {
-  const changes = chips
-    .flatMap(({ at, end }) => [[at, 1] as const, [end, -1] as const])
-    .sort((a, b) => a[0] - b[0] || a[1] - b[1])
-  let [now, most] = [0, 0]
-  for (const [, change] of changes) {
-    now += change
-    most = Math.max(most, now)
-  }
-  return most
+  const ends = Uint32Array.from(chips, ({ end }) => end).sort()
+  return chips.reduce((most, { at }, i) => Math.max(most, i + 1 - countBelow(ends, at + 1)), 0)
 }
 
 /** Gives each card its chips and memberships. They end with their process, or with a crash. */
@@ -148,11 +143,13 @@ export function fillChips(
       const entity = named === NONE || trace.typeOf(named) === EntityType.host ? NONE : named
       const endOf = (id: EntityId): number => ends.get(id)?.find((end) => end > at) ?? NONE
       const end = durable ? each.end : Math.min(each.end, endOf(entity), endOf(node.host))
-      if (end > at) pushTo(found, node, { ...each, entity, end })
+      if (end > at) pushTo(found, node, Object.assign({}, each, { entity, end }))
     }
     return found
   }
-  for (const [node, chips] of byCard(draft.chips))
-    node.chips = { all: new Intervals(chips), most: mostAtOnce(chips) }
+  for (const [node, chips] of byCard(draft.chips)) {
+    const all = new Intervals(chips)
+    node.chips = { all, most: mostAtOnce(all.all) }
+  }
   for (const [node, members] of byCard(draft.members)) node.memberships = new Intervals(members)
 }

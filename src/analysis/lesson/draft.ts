@@ -88,19 +88,22 @@ export function styleOf(given: string | MessageStyle): MessageStyle & { readonly
 const wordsOf = (given: Label): Pick<Item, 'label' | 'shorter'> =>
   typeof given === 'string' ? { label: given } : { label: given[0], shorter: given.slice(1) }
 
-export const messageOf = (
+export function messageOf(
   sent: When,
   where: Where,
   arrivals: readonly Arrival<Where>[],
-  style: string | SummaryStyle,
-): DraftItem => ({
-  type: 'message',
-  at: indexOf(sent),
-  where,
-  arrivals: [...(styleOf(style).missed ?? []), ...arrivals],
-  tone: 'request',
-  ...styleOf(style),
-})
+  given: string | SummaryStyle,
+): DraftItem {
+  const style = styleOf(given)
+  return {
+    type: 'message',
+    at: indexOf(sent),
+    where,
+    arrivals: [...(style.missed ?? []), ...arrivals],
+    tone: 'request',
+    ...style,
+  }
+}
 
 function chipCalls(draft: ChipDraft): Pick<Lesson, 'chip' | 'member' | 'include'> {
   return {

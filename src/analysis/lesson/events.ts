@@ -12,6 +12,7 @@ import { Intervals } from './sorted.ts'
 const TURNED_AWAY: readonly string[] = ['ignored', 'refused', 'discarded']
 
 function names(arrivals: readonly { readonly to: LessonNode }[]): string {
+  if (arrivals.length < 2) return arrivals[0]?.to.name ?? ''
   const all = [...new Set(arrivals.map(({ to }) => to.name))]
   return all.length > 4 ? `${all.length} machines` : all.join(', ')
 }
@@ -23,6 +24,7 @@ export function outcome(
 ): string {
   const past = arrivals.filter(({ at }) => at < prefix)
   const reached = names(past.filter(({ lost }) => !lost))
+  if (past.every(({ lost }) => !lost)) return reached && `${subject} reaches ${reached}.`
   const missed = names(
     past.filter(({ lost }) => lost && lost !== 'overrun' && !TURNED_AWAY.includes(lost)),
   )

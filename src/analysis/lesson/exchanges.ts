@@ -19,18 +19,20 @@ export const isReply = (item: Item): boolean => item.isReply === true || item.to
 /** A reply answers the last request of its exchange, or else of its receiver, that reached its sender. */
 export function withRequests(trace: Trace, items: readonly Item[]): Item[] {
   const reached = new Map<string, { at: RecordIndex; request: RecordIndex }[]>()
-  const keys = (item: Item, client: LessonNode, server: LessonNode): string[] => [
-    ...(exchangeOf(trace, item) === NONE ? [] : [`${exchangeOf(trace, item)} ${server.id}`]),
-    `${client.id}\n${server.id}`,
-  ]
-  for (const item of items)
-    for (const { to, at, lost } of isReply(item) ? [] : item.arrivals)
+  const keys = (item: Item, client: LessonNode, server: LessonNode): string[] => {
+    const exchange = exchangeOf(trace, item)
+    const pair = `${client.id}\n${server.id}`
+    return exchange === NONE ? [pair] : [`${exchange} ${server.id}`, pair]
+  }
+  for (const item of items.filter((each) => each.type === 'message' && !isReply(each)))
+    for (const { to, at, lost } of item.arrivals)
       for (const key of lost ? [] : keys(item, item.node, to))
         pushTo(reached, key, { at, request: item.at })
   for (const arrivals of reached.values()) arrivals.sort(byRecord)
   return items.map((item) => {
     const client = isReply(item) ? item.arrivals[0]?.to : undefined
-    const [key = ''] = client ? keys(item, client, item.node) : []
+    if (!client) return item
+    const [key = ''] = keys(item, client, item.node)
     const arrivals = reached.get(key) ?? []
     const request = arrivals[countWhile(arrivals, ({ at }) => at <= item.at) - 1]?.request
     return request === undefined ? item : { ...item, request }
@@ -102,10 +104,11 @@ export function withWaits(
   for (const { at, node } of items) pushTo(happenings, node, at)
   // An exchange may find its server first, or probe it later. Its last request is taken, unless the kernel answers only that.
   const requests = new Map<string, Item>()
-  const answers = new Map(items.toReversed().map(({ at, request }) => [request, at]))
+  const messages = items.filter(({ type }) => type === 'message')
+  const answers = new Map(messages.toReversed().map(({ at, request }) => [request, at]))
   // A kernel keeps no request for a frozen process, so it is a later copy that is taken.
   const dropped = new Set(recordsOf(trace, ['putOffFrozen']).map(({ entity }) => entity))
-  for (const item of items)
+  for (const item of messages)
     for (const { to, at, lost } of isReply(item) || dropped.has(item.entity) ? [] : item.arrivals) {
       const key = `${exchangeOf(trace, item)} ${to.id}`
       const [take = -1, known] = [firstTakes.get(key), requests.get(key)]
@@ -142,6 +145,7 @@ export function withWaits(
   )
   for (const records of happenings.values()) records.sort((a, b) => a - b)
   const waiting = items.map((item, i) => {
+    if (item.arrivals.length === 0) return item
     const arrivals = item.arrivals.map((arrival, j) => {
       const take = taken[i]?.[j] ?? arrival.at
       const records = happenings.get(arrival.to) ?? []

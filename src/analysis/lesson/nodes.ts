@@ -64,7 +64,9 @@ export class Nodes {
 
   find(where: Where, surface: Surface): LessonNode | undefined {
     const found = this.found[surface]
-    if (!found.has(where)) found.set(where, this.search(this.idOf(where), surface))
+    const known = found.get(where)
+    if (known || found.has(where)) return known
+    found.set(where, this.search(this.idOf(where), surface))
     return found.get(where)
   }
 

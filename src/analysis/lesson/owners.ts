@@ -1,14 +1,17 @@
 /** The colours by which a picture tells the work of one workstation from that of another. */
 
+import { cached } from '../../base/cached.ts'
 import type { RunSetup } from '../../simulation/trace/setup.ts'
 import { OWNER_TONES, type Tone } from '../../simulation/trace/tones.ts'
 import type { LessonModel } from './model.ts'
 
+const workstationsIn = cached(({ hosts }: RunSetup) =>
+  hosts.filter(({ role }) => role === 'workstation').map(({ name }) => name),
+)
+
 /** The first workstation's work is dark, as all work is when nobody shares the system. */
-export function ownerTone({ hosts }: RunSetup, workstation: string): Tone {
-  const place = hosts
-    .filter(({ role }) => role === 'workstation')
-    .findIndex(({ name }) => name === workstation)
+export function ownerTone(setup: RunSetup, workstation: string): Tone {
+  const place = workstationsIn(setup).indexOf(workstation)
   return OWNER_TONES[(place - 1) % OWNER_TONES.length] ?? 'strong'
 }
 

@@ -72,13 +72,12 @@ function readRecord(trace: Trace, index: RecordIndex): LessonRecord {
 /** Descriptions read the same records again and again, and so does every run that shares their chunk. */
 const readIn = cached((_: Columns) => new Map<RecordIndex, LessonRecord>())
 
-/** The records of these kinds, from `first` to `last`. */
-export function recordsOf<K extends RecordName>(
+function recordsBetween(
   trace: Trace,
-  types: readonly K[],
-  first = 0,
-  last = trace.length,
-): LessonRecord<K>[] {
+  types: readonly RecordName[],
+  first: RecordIndex,
+  last: RecordIndex,
+): LessonRecord[] {
   let chunk: Columns | undefined
   let read: Map<RecordIndex, LessonRecord>
   return indexesBetween(trace, types, first, last).map((index) => {
@@ -87,8 +86,37 @@ export function recordsOf<K extends RecordName>(
       read = readIn(chunk)
     }
     if (!read.has(index)) read.set(index, readRecord(trace, index))
-    return read.get(index) as unknown as LessonRecord<K>
+    return read.get(index) as LessonRecord
   })
+}
+
+/** By their kinds: the records that were last listed for any run that begins with this chunk. */
+const listedFrom = cached((_: Columns) => new Map<string, readonly LessonRecord[]>())
+
+/** A continued run takes over the part of an earlier run's list that lies in their common chunks. */
+function allRecords(trace: Trace, types: readonly RecordName[]): LessonRecord[] {
+  const lists = listedFrom(trace.chunkAt(0))
+  const key = types.join()
+  const earlier = lists.get(key) ?? []
+  const isShared = (record: LessonRecord): boolean =>
+    record.index < trace.length && readIn(trace.chunkAt(record.index)).get(record.index) === record
+  const shared = earlier.slice(0, countWhile(earlier, isShared))
+  const next = (shared.at(-1)?.index ?? -1) + 1
+  const all = shared.concat(recordsBetween(trace, types, next, trace.length))
+  lists.set(key, all)
+  return all.slice()
+}
+
+/** The records of these kinds, from `first` to `last`. */
+export function recordsOf<K extends RecordName>(
+  trace: Trace,
+  types: readonly K[],
+  first = 0,
+  last = trace.length,
+): LessonRecord<K>[] {
+  const isWhole = first === 0 && 0 < trace.length && trace.length <= last
+  const records = isWhole ? allRecords(trace, types) : recordsBetween(trace, types, first, last)
+  return records as unknown as LessonRecord<K>[]
 }
 
 /**

@@ -60,25 +60,26 @@ function offsetOfRound(items: readonly Item[], first: number, length: number): n
 
 function foldRounds(items: readonly Item[], folding: Folding, lengths: number[]): Item[] {
   const signatures = items.map((item) => signature(item, folding))
-  const repeatAt = (first: number): [number, number] => {
-    for (const length of lengths) {
-      let end = first + length
-      while (end < items.length && signatures[end] === signatures[end - length]) end++
-      const rounds = Math.floor((end - first) / length)
-      if (rounds < (folding.fewest ?? 4)) continue
-      return offsetOfRound(items, first, length) === 0 ? [length, rounds] : [1, 1]
-    }
-    return [1, 1]
+  const roundsAt = (first: number, length: number): number => {
+    let end = first + length
+    while (end < items.length && signatures[end] === signatures[end - length]) end++
+    return Math.floor((end - first) / length)
   }
+  const { fewest = 4 } = folding
   const folded: Item[] = []
   for (let first = 0; first < items.length;) {
-    const [length, rounds] = repeatAt(first)
+    const length = lengths.find((each) => roundsAt(first, each) >= fewest)
+    if (!length || offsetOfRound(items, first, length) !== 0) {
+      folded.push(items[first++] as Item)
+      continue
+    }
+    const rounds = roundsAt(first, length)
     const column = (i: number): Item[] =>
       Array.from({ length: rounds }, (_, round) => items[first + i + round * length] as Item)
     const cycle: Cycle | undefined =
       length > 1 ? { rounds: column(0).map(({ at }) => at) } : undefined
     for (const [i, item] of items.slice(first, first + length).entries())
-      folded.push(rounds === 1 ? item : { ...item, cycle, repeats: column(i).flatMap(membersOf) })
+      folded.push({ ...item, cycle, repeats: column(i).flatMap(membersOf) })
     first += length * rounds
   }
   return folded
@@ -110,4 +111,5 @@ export function countedLabel(items: readonly Item[], prefix: number): string {
   return count > 1 ? `${first?.train ?? first?.label} × ${count}` : (first?.label ?? '')
 }
 
-export const labelAt = (item: Item, prefix: number): string => countedLabel(membersOf(item), prefix)
+export const labelAt = ({ label, repeats }: Item, prefix: number): string =>
+  repeats ? countedLabel(repeats, prefix) : label

@@ -12,7 +12,7 @@ const SERVED: readonly (string | undefined)[] = ['', 'ACK', 'DONE', 'EXIT', 'NAM
 
 export function commandTable(lesson: Lesson): FigureSource {
   const { trace, packets } = lesson
-  const [nameOf, topicsOf] = [messageNamer(lesson, packets), packetTopics(trace, packets)]
+  const [nameOf, topicsOf] = [messageNamer(lesson), packetTopics(lesson)]
   const servers = new Map<string, { index: number; host: string }[]>()
   for (const packet of packets)
     if (packet.isReply && SERVED.includes(nameOf(packet)?.name))

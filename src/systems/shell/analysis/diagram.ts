@@ -285,7 +285,7 @@ function diskFigure(lesson: Lesson, replicas: FigureSource): FigureSource {
 
 /** Gives each packet its command and its transaction. Returns the topics of the commands that use the network. */
 function describeOwners(lesson: Lesson): Set<string> {
-  const topicsOf = packetTopics(lesson.trace, lesson.packets)
+  const topicsOf = packetTopics(lesson)
   const owners = new Map<EntityId, readonly string[]>()
   const talking = new Set<string>()
   for (const packet of lesson.packets) {
@@ -300,16 +300,13 @@ function describeOwners(lesson: Lesson): Set<string> {
 }
 
 function describeMessages(lesson: Lesson): void {
-  const nameOf = messageNamer(lesson, lesson.packets)
+  const nameOf = messageNamer(lesson)
   const onStage = stageLabeller(lesson)
   const arrivalsOf = finalArrivals(lesson)
   lesson.nameMessages((packet) => {
     const fields = nameOf(packet)
-    const arrivals = arrivalsOf(packet).map((each) => ({
-      ...each,
-      process: each.to,
-    }))
     if (fields === null) return null
+    const arrivals = arrivalsOf(packet).map((each) => ({ ...each, process: each.to }))
     return {
       // Among all the messages, a reply stands beside the request that names its file.
       ...withAlias(packet.isReply ? { ...fields, subject: undefined } : fields),

@@ -1,6 +1,6 @@
 /** The jobs as groups of the picture: their names, their bars, and the marks on their members. */
 
-import type { GroupMember, Lesson, RecordIndex, Stage } from '../../../analysis/api.ts'
+import type { GroupMember, Lesson, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
 import { joinWithAnd, NONE } from '../../../analysis/api.ts'
 import { listOf } from '../../../analysis/wording/member-lists.ts'
 import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
@@ -52,17 +52,15 @@ function formerLabels(
   ]
 }
 
-function stagesOf({ members }: Job, name: string): Omit<Stage, 'tone'>[] {
-  return members
-    .flatMap(({ from, to }) => [from, to])
+function stagesOf({ members }: Job, name: string, tone: Tone): Stage[] {
+  return [...members.map(({ from }) => from), ...members.map(({ to }) => to)]
     .filter((at) => at !== NONE)
     .sort((a, b) => a - b)
     .map((at) => {
-      const hosts = [
-        ...new Set(members.filter(({ from, to }) => from <= at && at < to).map(({ host }) => host)),
-      ]
-      const where = hosts.length > 6 ? `${hosts.length} machines` : hosts.join(', ')
-      return { at, text: where ? `${name} on ${where}` : `${name} · now ended` }
+      const hosts = new Set<string>()
+      for (const { from, to, host } of members) if (from <= at && at < to) hosts.add(host)
+      const where = hosts.size > 6 ? `${hosts.size} machines` : [...hosts].join(', ')
+      return { at, text: where ? `${name} on ${where}` : `${name} · now ended`, tone }
     })
 }
 
@@ -107,7 +105,7 @@ export function describeJobs(lesson: Lesson): void {
       job: { owner, number, line, isSimulated: isSimulatedCommand(command) },
       topics,
     })
-    const stages = stagesOf(job, name).map((stage): Stage => ({ ...stage, tone }))
+    const stages = stagesOf(job, name, tone)
     lesson.span(from, to, laneFor(from, to), name, { stages, tone, durable: true })
     lesson.topic(from, commandTopic(command))
   }

@@ -43,23 +43,29 @@ function groupsOf(trace: Trace): Group[] {
   const current = new Map<EntityId, Group>()
   const present = new Map<EntityId, Member>()
   const programs = programsOf(trace)
+  const presentWhere = (test: (member: Member) => boolean): EntityId[] =>
+    [...present.values()].filter(test).map(({ process }) => process)
   // The processes that run make's recipes may stay in the kernel's group after make has gone, but do nothing more.
-  const leavesWith = ({ process, from }: Member, other: EntityId, group: EntityId): boolean =>
-    process === other ||
-    (programs.get(process) === 'sh-recipe' &&
-      programs.get(other) === 'sh-make' &&
-      trace.entity(from) === group &&
-      trace.parentOf(process) === trace.parentOf(other))
+  const leavingWith = (process: EntityId, group: EntityId): EntityId[] => {
+    if (programs.get(process) !== 'sh-make') return [process]
+    const isRecipe = (other: Member): boolean =>
+      programs.get(other.process) === 'sh-recipe' &&
+      trace.entity(other.from) === group &&
+      trace.parentOf(other.process) === trace.parentOf(process)
+    return [process, ...presentWhere(isRecipe)]
+  }
   for (const record of recordsOf(trace, ['joined', 'left', 'crash'])) {
     const { type, index, entity } = record
     if (type !== 'joined') {
-      for (const [process, member] of present)
-        if (
-          type === 'crash' ? member.host === record.host : leavesWith(member, record.member, entity)
-        ) {
-          member.to = index
-          present.delete(process)
-        }
+      const leaving =
+        type === 'crash'
+          ? presentWhere(({ host }) => host === record.host)
+          : leavingWith(record.member, entity)
+      for (const process of leaving) {
+        const member = present.get(process)
+        if (member) member.to = index
+        present.delete(process)
+      }
       continue
     }
     const process = record.member

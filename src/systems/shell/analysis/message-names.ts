@@ -1,7 +1,13 @@
 /** What the session's messages say, on the stage and in both charts. Codes are matched by number, because their labels belong to other systems. */
 
-import type { LessonRun, MessageFields, MessageStyle, Packet } from '../../../analysis/api.ts'
-import { hostName, labelOf, NONE, recordsOf } from '../../../analysis/api.ts'
+import type {
+  Lesson,
+  LessonRun,
+  MessageFields,
+  MessageStyle,
+  Packet,
+} from '../../../analysis/api.ts'
+import { cached, hostName, labelOf, NONE, recordsOf } from '../../../analysis/api.ts'
 import { stagedBy } from './deletions.ts'
 import { Code } from './message-codes.ts'
 import { groupCallsOf } from './named-groups.ts'
@@ -92,18 +98,15 @@ function replyFields(reply: Packet, request: Packet | undefined, name?: string):
 }
 
 /** Null for housekeeping and for messages within one host. */
-export function messageNamer(
-  run: LessonRun,
-  packets: readonly Packet[],
-): (packet: Packet) => MessageFields | null {
-  const { trace } = run
+export const messageNamer = cached((lesson: Lesson) => {
+  const { trace, packets } = lesson
   const requests = new Map(
     packets.filter(({ type }) => type === 'SEND').map((packet) => [packet.exchange, packet]),
   )
   const changes = new Map(
     packets
       .filter((each) => each.type === 'SEND' && codeOf(each) === Code.stageChange)
-      .map((each) => [each.exchange, stagedBy(run, each)]),
+      .map((each) => [each.exchange, stagedBy(lesson, each)]),
   )
   const answered = new Map(
     packets
@@ -114,11 +117,11 @@ export function messageNamer(
       .reverse()
       .map(({ exchange, sent }) => [exchange, sent]),
   )
-  const migrated = migratedDataNamer(run)
+  const migrated = migratedDataNamer(lesson)
   const multicasts = new Map(
     groupCallsOf(trace).map(({ multicast, begun }) => [multicast, GROUP_MULTICASTS[begun.action]]),
   )
-  return (packet) => {
+  return cached((packet: Packet): MessageFields | null => {
     const { type, exchange, text } = packet
     if (type === 'DESTROY') return { name: 'KILL' }
     const asked = requests.get(exchange)
@@ -152,5 +155,5 @@ export function messageNamer(
     if (multicast) return { name, value: text.trim() }
     if (/^[\d ]*$/.test(text)) return { name }
     return { name, subject: text, note: change?.others ? ` and ${change.others} more` : '' }
-  }
-}
+  })
+})

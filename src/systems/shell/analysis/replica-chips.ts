@@ -3,12 +3,12 @@ import type { Lesson, LessonRecord, RecordIndex } from '../../../analysis/api.ts
 import { cached, count, groupBy, NONE } from '../../../analysis/api.ts'
 import { remoteServersOf } from '../../../analysis/timeline/session-tracks.ts'
 import { committedContents } from './file-contents.ts'
+import { shortened } from './stage-rows.ts'
 import { isInDoubtAbout, transactionWithId } from './transactions.ts'
 import { baseName, directoryOf, isRemote } from './work.ts'
 
 const NAME_CHARACTERS = 8
 const CHIP_CHARACTERS = 14
-const STATE = ['text', 'withValue', 'isStale'] as const
 
 export interface ReplicaState {
   readonly host: string
@@ -31,13 +31,8 @@ interface Server {
 }
 
 function textOf({ setup }: Lesson, { versions }: Server, path: string): string {
-  const letters = [...baseName(path)]
-  const name =
-    letters.length > NAME_CHARACTERS
-      ? `${letters.slice(0, NAME_CHARACTERS - 1).join('')}…`
-      : letters.join('')
   const version = versions.get(path) ?? 0
-  const file = directoryOf(setup, path) + name
+  const file = directoryOf(setup, path) + shortened(baseName(path), NAME_CHARACTERS)
   return version > 0 ? `${file} v${version}` : `no ${file}`
 }
 
@@ -60,7 +55,8 @@ export const newVersionsOf = cached((lesson: Lesson): readonly LessonRecord<'rep
   const isServing = whileServing(lesson)
   const newest = new Map<string, number>()
   return lesson.records('replicaStored').filter((record) => {
-    const [key, version] = [`${record.host} ${record.path}`, Math.abs(record.version)]
+    const key = `${record.host} ${record.path}`
+    const version = Math.abs(record.version)
     const isNew = isServing(record) || version > (newest.get(key) ?? 0)
     if (isNew) newest.set(key, version)
     return isNew
@@ -131,13 +127,14 @@ export function describeReplicas(lesson: Lesson, names: readonly string[]): Repl
       server.behind.add(path)
   }
   const show = (server: Server, at: RecordIndex): void => {
-    const file = [...server.behind].at(-1) ?? server.latest
+    const { shown, behind } = server
+    const isStale = behind.size > 0
+    const file = isStale ? ([...behind].at(-1) as string) : server.latest
     const text = file ? textOf(lesson, server, file) : countText(server.versions)
-    const isStale = server.behind.size > 0
-    const next = { at, text, isStale, withValue: withValueOf(lesson, server, file, at) }
-    if (STATE.every((key) => next[key] === server.shown[key])) return
+    const withValue = withValueOf(lesson, server, file, at)
+    if (text === shown.text && withValue === shown.withValue && isStale === shown.isStale) return
     endChip(server, at)
-    server.shown = next
+    server.shown = { at, text, isStale, withValue }
   }
   // An abort ends a doubt without storing anything, and another attempt may have committed meanwhile.
   const aborts = lesson.records('decided').filter(({ decision }) => decision !== 'commit')

@@ -44,13 +44,17 @@ const LONGEST_ROUND_NS = 2.5e8
 
 export function roundsOf(lesson: Lesson): Round[] {
   const { trace, packets } = lesson
-  const nameOf = messageNamer(lesson, packets)
+  const nameOf = messageNamer(lesson)
   const arrivalsOf = finalArrivals(lesson)
   const exchanges = new Map<EntityId, Named[]>()
   for (const packet of packets) {
     const fields = nameOf(packet)
     if (fields)
-      pushTo(exchanges, packet.exchange, { ...packet, fields, arrivals: arrivalsOf(packet) })
+      pushTo(
+        exchanges,
+        packet.exchange,
+        Object.assign({}, packet, { fields, arrivals: arrivalsOf(packet) }),
+      )
   }
   const receiverOf = ([request]: readonly Packet[]): string =>
     request?.arrivals[0] ? hostName(trace, request.arrivals[0].to) : ''

@@ -7,6 +7,7 @@ export const CRASHED: Chip = { text: 'crashed', tone: 'loss' }
 export const SCREEN_CHARACTERS = 12
 
 export function shortened(text: string, most: number): string {
+  if (text.length <= most) return text
   const letters = [...text]
   return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : text
 }

@@ -212,7 +212,7 @@ function arrowsOf(lesson: Lesson): { rounds: Round[]; reads: PlainRead[] }[] {
 }
 
 export function describeSummary(lesson: Lesson): void {
-  const topicsOf = packetTopics(lesson.trace, lesson.packets)
+  const topicsOf = packetTopics(lesson)
   const describeReads = readDescriber(lesson)
   const named = new Set<number>()
   for (const { rounds, reads } of arrowsOf(lesson)) {

@@ -1,13 +1,14 @@
 /** The transactions of a session, each from `begin` or its first read to its outcome. */
 import type {
   EntityId,
+  Lesson,
   LessonRecord,
   LessonRun,
   Packet,
   RecordIndex,
   Trace,
 } from '../../../analysis/api.ts'
-import { cached, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
+import { cached, countWhile, groupBy, NONE, pushTo, recordsOf } from '../../../analysis/api.ts'
 import { OF_SETUP, withRetry } from '../../../analysis/wording/transaction-names.ts'
 import { isDeletion } from './deletions.ts'
 import { baseName, commandOf, commandTopic, listOrCount } from './work.ts'
@@ -139,10 +140,12 @@ class Reader {
 
   /** A transaction dies with its program, unless its servers have begun to vote. */
   private abandon(record: LessonRecord<'crash' | 'processDestroyed'>): void {
-    for (const each of this.current.values()) {
-      const isHit =
-        record.type === 'crash' ? each.host === record.host : each.process === record.entity
-      if (!isHit) continue
+    const hit =
+      record.type === 'crash'
+        ? [...this.current.values()].filter(({ host }) => host === record.host)
+        : [this.current.get(record.entity)]
+    for (const each of hit) {
+      if (!each) continue
       this.current.delete(each.process)
       const isVoting = votedIds(this.trace).has(each.ids.at(-1) ?? '')
       if (!isVoting) this.end(each, record.index, false)
@@ -252,12 +255,17 @@ const isUndecided = (
 export const inDoubt = ({ votes, decisions }: Transaction, prefix: number): string[] =>
   votes.filter((vote) => isUndecided(vote, decisions, prefix)).map(({ host }) => host)
 
-/** By the path that they change. */
-const writersOf = cached((trace: Trace) => {
-  const writers = new Map<string, Transaction[]>()
-  for (const each of transactionsOf(trace))
-    for (const path of each.paths) pushTo(writers, path, each)
-  return writers
+/** By the path that is to change: each YES, and the record at which its server knows the decision. */
+const doubtsAbout = cached((trace: Trace) => {
+  const doubts = new Map<string, { server: string; from: RecordIndex; to: number }[]>()
+  for (const { paths, votes, decisions } of transactionsOf(trace))
+    for (const { vote, host, name, index } of votes) {
+      if (vote !== 'yes') continue
+      const decided = decisions.find((each) => each.host === host && each.name === name)
+      const doubt = { server: host, from: index, to: decided?.index ?? Infinity }
+      for (const path of paths) pushTo(doubts, path, doubt)
+    }
+  return doubts
 })
 
 /** Such a server has the file's next version in its log, so its older copy does not count as stale. */
@@ -267,8 +275,8 @@ export const isInDoubtAbout = (
   path: string,
   prefix: number,
 ): boolean =>
-  (writersOf(trace).get(path) ?? []).some(({ votes, decisions }) =>
-    votes.some((vote) => vote.host === server && isUndecided(vote, decisions, prefix)),
+  (doubtsAbout(trace).get(path) ?? []).some(
+    (each) => each.from < prefix && prefix <= each.to && each.server === server,
   )
 
 const allStops = cached((trace: Trace) => recordsOf(trace, ['inquiriesStopped']))
@@ -321,6 +329,10 @@ export function changesOf({ writes, deletes }: Transaction, verb: string): strin
   return parts.join(' and ')
 }
 
+const forcesOf = cached((trace: Trace) =>
+  groupBy(recordsOf(trace, ['logForced']), ({ host }) => host),
+)
+
 /** When a server hears the decision and begins to log it. Its `decided` record follows once that is on its disk. */
 export function heardAt(
   trace: Trace,
@@ -328,10 +340,11 @@ export function heardAt(
   decided: LessonRecord<'decided'>,
 ): RecordIndex {
   const { host, name, decision, index } = decided
-  const forced = recordsOf(trace, ['logForced'], voted, index).findLast(
-    (each) => each.host === host && each.contents.startsWith(`${name} ${decision}`),
-  )
-  return forced?.index ?? index
+  const entry = `${name} ${decision}`
+  const forces = forcesOf(trace).get(host) ?? []
+  const until = (last: RecordIndex): number => countWhile(forces, (each) => each.index <= last)
+  const between = forces.slice(until(voted - 1), until(index))
+  return between.findLast(({ contents }) => contents.startsWith(entry))?.index ?? index
 }
 
 /** Stored steps may name a transaction by its coordinator's number. */
@@ -341,31 +354,27 @@ export const isCommitProtocol = ({ program }: Packet): boolean =>
   program === 'file-coordinator' || program === 'file-watcher'
 
 /** The transaction that an exchange belongs to, given its first packet. */
-export function transactionFinder(trace: Trace): (request: Packet) => Transaction | undefined {
-  const byProcess = new Map<EntityId, Transaction[]>()
-  for (const each of transactionsOf(trace)) pushTo(byProcess, each.process, each)
-  return (packet) => {
+export const transactionFinder = cached((trace: Trace) => {
+  const byProcess = groupBy(transactionsOf(trace), ({ process }) => process)
+  return (packet: Packet): Transaction | undefined => {
     const { exchange, value, sent, request } = packet
     if (isCommitProtocol(packet)) return transactionWithId(trace, `T${value}`)
     const begun = byProcess.get(trace.parentOf(exchange))?.findLast(({ from }) => from < sent)
     return begun && sent < begun.to && request !== 'put text' ? begun : undefined
   }
-}
+})
 
 /** What a user can select to see only its messages: the command, and the transaction if there is one. */
-export function packetTopics(
-  trace: Trace,
-  packets: readonly Packet[],
-): (packet: Packet) => string[] {
+export const packetTopics = cached(({ trace, packets }: Lesson) => {
   const transactionOf = transactionFinder(trace)
   const requests = new Map(packets.toReversed().map((packet) => [packet.exchange, packet]))
-  return ({ exchange }) => {
-    const request = requests.get(exchange) as Packet
+  const topicsOf = cached((request: Packet): readonly string[] => {
     const transaction = transactionOf(request)
     const command =
       transaction && isCommitProtocol(request)
         ? transaction.command
-        : commandOf(trace, trace.parentOf(exchange), request.sent)
+        : commandOf(trace, trace.parentOf(request.exchange), request.sent)
     return [commandTopic(command), ...(transaction ? transactionTopics(transaction) : [])]
-  }
-}
+  })
+  return ({ exchange }: Packet) => topicsOf(requests.get(exchange) as Packet)
+})

@@ -171,8 +171,10 @@ export function errorOf(
   return line.split(/[\s;|&]+/).includes(program) ? error : undefined
 }
 
-const shellArguments = ({ programs = {} }: LessonRun['setup']) =>
-  Object.values(programs).find(({ program }) => program === 'command-shell')?.args ?? {}
+const shellArguments = cached(
+  ({ programs = {} }: LessonRun['setup']) =>
+    Object.values(programs).find(({ program }) => program === 'command-shell')?.args ?? {},
+)
 
 /** Whether the servers of the second site hold a file. */
 export const isRemote = (setup: LessonRun['setup'], path: string): boolean =>

@@ -40,6 +40,9 @@ function logOf(trace: Trace, host: EntityId): EntityId | undefined {
   return trace.childrenOf(host).find((each) => trace.typeOf(each) === EntityType.log)
 }
 
+export const hasDiskLogs = (trace: Trace, setup: RunSetup): boolean =>
+  setup.hosts.some(({ entity }) => logOf(trace, entity) !== undefined)
+
 export function diskLogsAt(trace: Trace, setup: RunSetup, prefix: number): readonly DiskLog[] {
   return setup.hosts.flatMap(({ entity: host, name }) => {
     const entity = logOf(trace, host)

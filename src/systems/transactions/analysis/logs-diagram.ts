@@ -1,7 +1,13 @@
 /** Figures for every run with logs or locks. */
 import type { Figure, Lesson, Tone } from '../../../analysis/api.ts'
 import { userNames } from '../../../analysis/api.ts'
-import { type DiskLog, type DurableState, diskLogsAt, durableWords } from './disk-logs.ts'
+import {
+  type DiskLog,
+  type DurableState,
+  diskLogsAt,
+  durableWords,
+  hasDiskLogs,
+} from './disk-logs.ts'
 import { findCycle, hasLocks, type LockWaits, lockWaitsAt } from './lock-waits.ts'
 
 const TONES: Readonly<Record<DurableState, Tone>> = {
@@ -57,6 +63,6 @@ export function describeLesson(lesson: Lesson): void {
     lesson.figure('lock-table', ({ prefix }) =>
       locksFigure(lockWaitsAt(trace, setup, prefix), named),
     )
-  if (diskLogsAt(trace, setup, 0).length > 0)
+  if (hasDiskLogs(trace, setup))
     lesson.figure('disk-logs', ({ prefix }) => logsFigure(diskLogsAt(trace, setup, prefix), named))
 }
