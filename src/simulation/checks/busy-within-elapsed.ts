@@ -2,13 +2,15 @@ import type { Checker, FoldContext } from '../trace/fold.ts'
 import type { RecordOf } from '../trace/named-record.ts'
 import { frameNetworks } from '../trace/networks.ts'
 import { type EntityId, NONE, type RecordHead, type RecordIndex } from '../trace/record.ts'
+import { BriefMap } from './brief-map.ts'
 
-interface Resource {
+/** V8 handles a literal slowly once its times have outgrown the small integers, but not an instance. */
+class Resource {
   /** What it is doing, and since when; -1 while idle. */
-  what: EntityId
-  since: number
-  index: RecordIndex
-  busyNs: number
+  what: EntityId = -1
+  since = 0
+  index: RecordIndex = NONE
+  busyNs = 0
 }
 
 /** A processor has one burst at a time, an interface one transmission: so neither can be busy longer than the run. */
@@ -18,12 +20,12 @@ export const busyWithinElapsed: Checker = {
   says: 'A processor or an interface performs one operation at a time, and its busy time never exceeds the elapsed time.',
   start(context, verdict) {
     const resources: (Resource | undefined)[] = []
-    const sender = new Map<EntityId, EntityId>()
+    const sender = new BriefMap<EntityId>()
     const transmitter = transmitters(context)
     const at = (entity: EntityId): Resource => {
       const known = resources[entity]
       if (known) return known
-      const resource = { what: -1, since: 0, index: NONE, busyNs: 0 }
+      const resource = new Resource()
       resources[entity] = resource
       return resource
     }
@@ -60,8 +62,7 @@ export const busyWithinElapsed: Checker = {
       open(owner, record)
     })
     context.on('transmitClose', (record) => {
-      const host = sender.get(record.entity)
-      sender.delete(record.entity)
+      const host = sender.take(record.entity)
       if (host !== undefined) close(host, record)
       else verdict.broken(`${context.nameOf(record.entity)} ended before it began.`, record.index)
     })

@@ -1,10 +1,8 @@
-import { CHANGE, Field } from '../trace/fields.ts'
 import type { Checker } from '../trace/fold.ts'
 import { Kind } from '../trace/kinds.ts'
-import { recordName } from '../trace/named-record.ts'
+import { EVERY_KIND, recordName } from '../trace/named-record.ts'
 import { NONE, type RecordHead } from '../trace/record.ts'
 
-const KINDS = [...Object.values(Kind), ...Object.values(Field).map((field) => CHANGE + field)]
 /** Random decay is a fault like an injected one: nothing in the run causes it. */
 const ROOTS: ReadonlySet<number> = new Set([
   Kind.runStart,
@@ -23,7 +21,7 @@ export const causeFirst: Checker = {
       const name = recordName(kind).replace('change:', '')
       verdict.broken(`Record ${index}, ${name} of ${context.nameOf(entity)}, ${sentence}`, index)
     }
-    context.observe(KINDS, (record) => {
+    context.observe(EVERY_KIND, (record) => {
       const { index, cause, because, span } = record
       if (index === NONE) return
       verdict.exercised()

@@ -1,6 +1,7 @@
 import type { Checker } from '../trace/fold.ts'
 import { recordName } from '../trace/named-record.ts'
 import type { EntityId, RecordHead, RecordIndex } from '../trace/record.ts'
+import { BriefMap } from './brief-map.ts'
 
 /** A crash also discards the frames that were queued for transmission. */
 export const deadIsSilent: Checker = {
@@ -10,7 +11,7 @@ export const deadIsSilent: Checker = {
   start(context, verdict) {
     const dead = new Map<EntityId, RecordIndex>()
     const crashedAt = new Map<EntityId, number>()
-    const queuedAt = new Map<EntityId, number>()
+    const queuedAt = new BriefMap<number>()
 
     const act = (host: EntityId, { entity, kind, time }: RecordHead): void => {
       const crash = dead.get(host)
@@ -25,10 +26,12 @@ export const deadIsSilent: Checker = {
       crashedAt.set(entity, time)
     })
     context.on('reboot', ({ entity }) => dead.delete(entity))
-    context.on(['burstOpen', 'processCreated'], (record) =>
-      act(context.parentOf(record.entity), record),
-    )
-    context.on(['accepted', 'handed', 'packetIn'], (record) => act(record.receiver, record))
+    context.on(['burstOpen', 'processCreated'], (record) => {
+      if (dead.size > 0) act(context.parentOf(record.entity), record)
+    })
+    context.on(['accepted', 'handed', 'packetIn'], (record) => {
+      if (dead.size > 0) act(record.receiver, record)
+    })
     context.on('received', (record) => act(context.parentOf(record.receiver), record))
     context.on('replied', (record) => act(context.parentOf(record.replier), record))
     context.on('executed', (record) => act(context.parentOf(record.server), record))
@@ -37,12 +40,13 @@ export const deadIsSilent: Checker = {
     const left = new Set<EntityId>()
     context.on('stateTaken', ({ entity }) => left.add(context.parentOf(entity)))
     context.on('packetOut', (record) => {
+      if (dead.size === 0) return
       if (record.packetType !== 'SEND' && record.packetType !== 'GETPID') return
       const host = context.parentOf(context.parentOf(context.parentOf(record.entity)))
       if (!left.has(host)) act(host, record)
     })
     context.on('frameQueued', ({ entity, time }) => queuedAt.set(entity, time))
-    context.on('frameDone', ({ entity }) => queuedAt.delete(entity))
+    context.on('frameDone', ({ entity }) => queuedAt.take(entity))
     context.on('transmitOpen', (record) => {
       act(record.sender, record)
       const died = crashedAt.get(record.sender)

@@ -1,6 +1,7 @@
 import type { Checker, FoldContext, Verdict } from '../trace/fold.ts'
 import { Kind, PacketType, SendResult } from '../trace/kinds.ts'
 import { type EntityId, NONE, type RecordHead } from '../trace/record.ts'
+import { BriefMap } from './brief-map.ts'
 import { isSend } from './sends.ts'
 
 /** Records that show that a packet has had its effect, or that something else has begun at the same instant. */
@@ -53,9 +54,9 @@ function watchArrivals(context: FoldContext, verdict: Verdict): void {
 
 /** A packet may also be made for the wrong exchange, from what a process has done with another request. */
 function watchOrigins(context: FoldContext, verdict: Verdict): void {
-  const replied = new Set<EntityId>()
+  const replied = new BriefMap<true>()
   const forwarded = new Set<EntityId>()
-  context.observe([Kind.replied], ({ entity }) => void replied.add(entity))
+  context.observe([Kind.replied], ({ entity }) => replied.set(entity, true))
   context.on('forwarded', ({ entity }) => forwarded.add(entity))
   context.observe([Kind.packetOut], ({ entity, a: packetType, index }) => {
     if (packetType !== PacketType.FORWARD || forwarded.has(context.parentOf(entity))) return
@@ -65,7 +66,7 @@ function watchOrigins(context: FoldContext, verdict: Verdict): void {
   context.observe([Kind.sendClose], ({ entity, a: result, index }) => {
     if (result !== SendResult.replied) return
     verdict.exercised()
-    if (replied.delete(entity) || !isSend(context, entity)) return
+    if (replied.take(entity) || !isSend(context, entity)) return
     const exchange = context.nameOf(entity)
     verdict.broken(`${exchange} got a reply, but no process had replied to it.`, index)
   })

@@ -4,6 +4,7 @@ import { type Checker, type FoldContext, NOT_AT_REST } from '../trace/fold.ts'
 import { EndReason } from '../trace/kinds.ts'
 import { ownerOf, programOf } from '../trace/per-instance.ts'
 import { type EntityId, NONE } from '../trace/record.ts'
+import { BriefMap } from './brief-map.ts'
 import { Faults } from './faults.ts'
 import { openExchanges } from './sends.ts'
 
@@ -74,7 +75,8 @@ function watchIdle(context: FoldContext): ReadonlySet<EntityId> {
 const onlyIdleWait = (
   open: ReadonlyMap<EntityId, EntityId>,
   idle: ReadonlySet<EntityId>,
-): boolean => open.size <= idle.size && [...open.values()].every((each) => idle.has(each))
+): boolean =>
+  open.size === 0 || (open.size <= idle.size && [...open.values()].every((each) => idle.has(each)))
 
 /**
  * At quiescence a blocked sender would wait forever. A load station never retries an abandoned frame, so that is a
@@ -100,15 +102,14 @@ export const quiesces: Checker = {
     const suspensionOf = watchSuspensions(context)
     const givenUp: EntityId[] = []
     /** Frames that had got through, over all stations, when a frame was first tried. */
-    const before = new Map<EntityId, number>()
+    const before = new BriefMap<number>()
     let through = 0
     context.on('transmitOpen', ({ entity }) => {
       const frame = context.parentOf(entity)
-      if (!before.has(frame)) before.set(frame, through)
+      if (before.get(frame) === undefined) before.set(frame, through)
     })
     context.on('frameDone', ({ entity, outcome }) => {
-      const others = through - (before.get(entity) ?? through)
-      before.delete(entity)
+      const others = through - (before.take(entity) ?? through)
       if (outcome === 'sent') through++
       if (context.typeOf(context.parentOf(entity)) !== EntityType.host) return
       sent = true

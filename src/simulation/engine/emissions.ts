@@ -13,6 +13,7 @@ import type { Fold } from '../trace/fold.ts'
 import { kindInfo } from '../trace/kinds.ts'
 import {
   type Encoder,
+  EVERY_KIND,
   encodeColumn,
   kindNumber,
   type RecordName,
@@ -76,6 +77,8 @@ export class Emissions {
   /** The interned strings, by id. */
   private readonly texts: string[] = []
   private folds = NO_FOLDS
+  /** The first fold over every kind. It has a call of its own, before the others, so that V8 can inline it. */
+  private foldOfAll: Fold | null = null
   /** The number of entities that belong to the run and its checkers. They are left out of the fingerprint. */
   private watchers = 0
   /** The entities of checkers that were created during the run. Nearly every run has none. */
@@ -210,13 +213,11 @@ export class Emissions {
     const index = this.kept[kind]
       ? (this.writer as TraceWriter).record(this.now, kind, entity, this.cause, because, span, a, b)
       : NONE
-    const folds = this.folds[kind]
-    if (folds) this.fold(folds, kind, entity, a, b, because, span, index)
+    if (this.foldOfAll || this.folds[kind]) this.fold(kind, entity, a, b, because, span, index)
     return index
   }
 
   private fold(
-    folds: Fold[],
     kind: number,
     entity: EntityId,
     a: number,
@@ -235,11 +236,17 @@ export class Emissions {
     emission.because = because
     emission.span = span
     emission.index = index
-    for (let i = 0; i < folds.length; i++) (folds[i] as Fold)(emission)
+    this.foldOfAll?.(emission)
+    const folds = this.folds[kind]
+    if (folds) for (let i = 0; i < folds.length; i++) (folds[i] as Fold)(emission)
   }
 
   /** Registers a fold over the emissions of some kinds; folds run at every level and change nothing. */
   observe(kinds: readonly number[], fold: Fold): void {
+    if (kinds === EVERY_KIND && !this.foldOfAll) {
+      this.foldOfAll = fold
+      return
+    }
     if (this.folds === NO_FOLDS) this.folds = NO_FOLDS.slice()
     for (const kind of kinds) {
       const list = this.folds[kind]

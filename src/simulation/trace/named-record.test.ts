@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { expectCompileErrors } from '../../testing/source/compile.ts'
 import { Emissions } from '../engine/emissions.ts'
 import { namedFields, number, stored } from './declaration.ts'
-import { kindNumber } from './named-record.ts'
+import { EVERY_KIND, kindNumber } from './named-record.ts'
 
 /** Writes a record, and returns its columns and the same fields as a check reads them. */
 function roundTrip(kind, fields) {
@@ -56,4 +56,15 @@ test('the compiler refuses unknown kinds, fields and words', () => {
     context.on('sendClose', ({ result }) => result === 'done') // 2367
     point(9000, 'message', 'process', { time: number() }) // 2322`
   expectCompileErrors(import.meta.url, source)
+})
+
+test('each fold over every kind sees each record once, beside the folds of that kind', () => {
+  const emissions = new Emissions('nothing', null, false)
+  const seen = [[kindNumber('note')], EVERY_KIND, EVERY_KIND].map((kinds) => {
+    const own = []
+    emissions.observe(kinds, ({ kind }) => own.push(kind))
+    return own
+  })
+  for (const kind of EVERY_KIND) emissions.emit(kind, 0)
+  expect(seen).toEqual([[kindNumber('note')], EVERY_KIND, EVERY_KIND])
 })

@@ -38,6 +38,8 @@ const NUMBERS: ReadonlyMap<string, number> = new Map([
 const NAMES = new Array<string>(CHANGE + 256).fill('')
 for (const [name, kind] of NUMBERS) NAMES[kind] = name
 
+export const EVERY_KIND: readonly number[] = [...NUMBERS.values()]
+
 export function kindNumber(name: RecordName): number
 export function kindNumber(name: string): number | undefined
 export function kindNumber(name: string): number | undefined {
@@ -134,7 +136,7 @@ export class RecordView implements TraceRecord {
   }
 }
 
-const FIELD_NAMES = [...NUMBERS.values()].flatMap((kind) => fieldsOf(kind).map(({ name }) => name))
+const FIELD_NAMES = EVERY_KIND.flatMap((kind) => fieldsOf(kind).map(({ name }) => name))
 for (const name of new Set(FIELD_NAMES)) {
   // Most names are only ever read from one kind.
   let kind = -1

@@ -23,7 +23,8 @@ export class TraceWriter {
   private entityFirst = 0
   private entityTypes: number[] = []
   private entityParents: number[] = []
-  private entityNames = ''
+  /** Joined once for each chunk, because a string that grows keeps every piece for the collector to trace. */
+  private entityNames: string[] = []
   private entityEnds: number[] = []
   private stringFirst = 0
   private strings: string[] = []
@@ -49,8 +50,8 @@ export class TraceWriter {
   entity(type: EntityType, parent: EntityId, name: string): EntityId {
     this.entityTypes.push(type)
     this.entityParents.push(parent)
-    this.entityNames += name
-    this.entityEnds.push(this.entityNames.length)
+    this.entityNames.push(name)
+    this.entityEnds.push((this.entityEnds.at(-1) ?? 0) + name.length)
     return this.entityFirst + this.entityTypes.length - 1
   }
 
@@ -151,7 +152,7 @@ export class TraceWriter {
         first: this.entityFirst,
         types: this.entityTypes,
         parents: this.entityParents,
-        names: this.entityNames,
+        names: this.entityNames.join(''),
         ends: this.entityEnds,
       },
       bytes: {
@@ -170,7 +171,7 @@ export class TraceWriter {
     this.entityFirst += this.entityTypes.length
     this.entityTypes = []
     this.entityParents = []
-    this.entityNames = ''
+    this.entityNames = []
     this.entityEnds = []
     this.stringFirst += this.strings.length
     this.strings = []

@@ -19,7 +19,7 @@ export interface Frame {
   attempts: number
   queuedRecord: RecordIndex
   /** Called when the sending interface has sent or abandoned the frame. */
-  readonly left?: () => void
+  readonly left?: (() => void) | undefined
 }
 
 /** An injected frame fault. Once armed, it hits the first frame that matches. */

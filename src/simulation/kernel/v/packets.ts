@@ -102,6 +102,8 @@ export const BITMAP_BYTES = 24
 
 /** A buffer for each frame would cost more than all of its encoding. */
 let scratch = new DataView(new ArrayBuffer(0))
+/** The part of `scratch` that the last frame took. */
+let encoded = new Uint8Array(scratch.buffer)
 
 /** Encodes a packet as it appears on the wire, for the inspector. Only recorded runs call this. The next call overwrites the result. */
 export function encodeFrame(
@@ -116,8 +118,9 @@ export function encodeFrame(
   const padded = Math.max(payloadBytes, preset.payloadMinBytes)
   const length = head + padded + preset.checkBytes
   if (length > scratch.byteLength) scratch = new DataView(new ArrayBuffer(length))
+  if (length !== encoded.length) encoded = new Uint8Array(scratch.buffer, 0, length)
   const view = scratch
-  const bytes = new Uint8Array(view.buffer, 0, length).fill(0)
+  const bytes = encoded.fill(0)
   for (let i = 0; i < preamble; i++) bytes[i] = 0xaa
   bytes[preamble - 1] = preset.preambleBits === 64 ? 0xab : 0x80
   putAddress(bytes, preamble, to, preset.addressBytes)

@@ -120,7 +120,7 @@ function answerAlien(
   if (!alien && !pending.hasLostAlien) return
   const saved = { message: call.message, from: process.pid, segment }
   const afterData = { stage: costs.afterSegmentReply, bytes }
-  const after = { after: costs.afterReply, ...(bytes > 0 ? { afterData } : {}) }
+  const after = { after: costs.afterReply, afterData: bytes > 0 ? afterData : undefined }
   const { from, sequence, boot } = alien ?? pending
   const to = { from, sequence, boot, exchange: pending.exchange }
   const jitter = pending.group === undefined ? 0 : options.replyJitterNs
@@ -167,7 +167,7 @@ export function sendReply(
   kernel: Kernel,
   alien: Addressee,
   { message, from, segment }: SavedReply,
-  after: After = {},
+  { after, afterData }: After = {},
 ): void {
   const exchange = alien.exchange
   if (!exchange) return
@@ -179,7 +179,8 @@ export function sendReply(
     boundTo: alien.boot,
     message,
     exchange,
-    ...(segment ? { carried: segment } : {}),
-    ...after,
+    carried: segment,
+    after,
+    afterData,
   })
 }

@@ -75,8 +75,8 @@ export function transmitRequest(kernel: Kernel, process: Process, awaiting: Awai
     argument: awaiting.argument || overdueArgument(kernel, awaiting),
     boundTo: awaiting.boundTo,
     message: awaiting.message,
-    ...addressFor(kernel, awaiting),
-    ...(first ? { after: kernel.costs.afterSend } : {}),
+    address: addressFor(kernel, awaiting),
+    after: first ? kernel.costs.afterSend : undefined,
     ...segmentOf(kernel, process, awaiting, first),
   })
 }
@@ -133,9 +133,9 @@ const CONTROLS = {
 } as const
 
 /** GetPid is broadcast and a group request multicast. Otherwise `transmit` looks up the address. */
-function addressFor(kernel: Kernel, awaiting: Awaiting): { readonly address?: number } {
-  if (awaiting.kind === 'getPid') return { address: kernel.network.preset.broadcast }
-  return isGroup(awaiting.to) ? { address: groupAddress(kernel, awaiting.to) } : {}
+function addressFor(kernel: Kernel, awaiting: Awaiting): number | undefined {
+  if (awaiting.kind === 'getPid') return kernel.network.preset.broadcast
+  return isGroup(awaiting.to) ? groupAddress(kernel, awaiting.to) : undefined
 }
 
 /** A granted segment adds processor work to a SEND and, if it is readable, its first part. */

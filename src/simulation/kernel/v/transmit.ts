@@ -29,16 +29,16 @@ export interface Outgoing {
   readonly wantedGuests?: number
   readonly boundTo?: number
   readonly message: Message | null
-  readonly carried?: Carried
+  readonly carried?: Carried | null
   readonly part?: DatagramPart
   readonly exchange: Exchange
   /** The station address. By default it is looked up from the receiver's logical host. */
-  readonly address?: number
+  readonly address?: number | undefined
   /** The protocol cost. The default is `protocolOut`. */
   readonly protocol?: Stage
   /** Processor work that follows off the critical path: a fixed part, and a part that depends on the data size. */
-  readonly after?: Stage
-  readonly afterData?: { readonly stage: Stage; readonly bytes: number }
+  readonly after?: Stage | undefined
+  readonly afterData?: { readonly stage: Stage; readonly bytes: number } | undefined
   /** Called when the interface has the frame. */
   readonly handedOver?: () => void
   /** Called when the interface has sent the frame or given up. */
@@ -116,7 +116,7 @@ function handOver({ kernel, out, bytes }: { kernel: Kernel; out: Outgoing; bytes
     bits: frameBits(network.preset, bytes),
     attempts: 0,
     queuedRecord: NONE,
-    ...(out.left ? { left: out.left } : {}),
+    left: out.left,
   }
   nic.send(frame)
   out.handedOver?.()
