@@ -24,7 +24,7 @@ import { labelOf } from './message-fields.ts'
 import type { Group, Item, Phrases, RowState, Section, Status } from './model.ts'
 import { packetsOf } from './packets.ts'
 import type { ProcessGroup } from './process-groups.ts'
-import { programsOf, recordsOf } from './records.ts'
+import { processesOf, recordsOf } from './records.ts'
 import type { SessionValues } from './session-values.ts'
 import type { WorkDescription } from './work.ts'
 
@@ -168,8 +168,7 @@ export function lessonFor(run: LessonRun, draft: Draft): Lesson {
     ...sessionCalls(draft),
     packets: packetsOf(run),
     ...recordCalls(run),
-    processes: (...programs): EntityId[] =>
-      [...programsOf(run.trace)].filter(([, name]) => programs.includes(name)).map(([id]) => id),
+    processes: (...programs): EntityId[] => processesOf(run.trace, programs),
     node: (where, options) => draft.nodes.push({ where, ...options }),
     role: (where, text, from = 0) =>
       draft.roles.push({ where, text, at: indexOf(from), tone: 'plain' }),

@@ -143,6 +143,12 @@ export const programsOf = cached(
     ),
 )
 
+/** The processes that run any of these programs. */
+export function processesOf(trace: Trace, programs: readonly string[]): EntityId[] {
+  const all = programsOf(trace)
+  return [...all.keys()].filter((process) => programs.includes(all.get(process) as string))
+}
+
 const startedIn = cached((trace: Trace) => new Set(programsOf(trace).values()))
 
 /** A description applies to a run that has any of these records or programs. */

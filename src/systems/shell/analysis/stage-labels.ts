@@ -10,7 +10,7 @@ import type {
   Packet,
   RecordIndex,
 } from '../../../analysis/api.ts'
-import { hostName, labelOf, NONE, programsOf } from '../../../analysis/api.ts'
+import { cached, hostName, labelOf, NONE, programsOf } from '../../../analysis/api.ts'
 import { isSimulatedCommand } from '../../../simulation/trace/other-users.ts'
 import { withAbsence } from './message-names.ts'
 import {
@@ -34,10 +34,16 @@ function buildsOf(lesson: Lesson): Map<number, RecordIndex> {
   return new Map(starts.toReversed().map(({ command, index }) => [command, index]))
 }
 
+/** By the identifier of a process: the first packet that it sends. */
+const firstPackets = cached(
+  (packets: readonly Packet[]) =>
+    new Map(packets.toReversed().map((packet) => [packet.field('from process') | 0, packet])),
+)
+
 /** The host that a reply of the run server names. The reply holds only the identifier of its manager. */
 export function chosenHost({ trace, packets }: Lesson, reply: Packet): string | undefined {
   if (reply.type !== 'REPLY' || reply.request !== 'which host' || !reply.value) return undefined
-  const own = packets.find((each) => (each.field('from process') | 0) === reply.value)
+  const own = firstPackets(packets).get(reply.value)
   return own && hostName(trace, own.from)
 }
 

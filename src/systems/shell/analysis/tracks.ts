@@ -1,7 +1,7 @@
 /** Transactions as tracks above the lanes, and as marks and chips on their servers. A pause is a bar on its machine's lane. */
 
-import type { Lesson, LessonRecord, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
-import { NONE } from '../../../analysis/api.ts'
+import type { Lesson, RecordIndex, Stage, Tone } from '../../../analysis/api.ts'
+import { cached, NONE } from '../../../analysis/api.ts'
 import { overWholeBar, withReason } from '../../../analysis/lesson/whole-bar.ts'
 import { transactionBar } from './transaction-bar.ts'
 import {
@@ -44,6 +44,8 @@ function verbsOf({ writes, deletes }: Transaction): readonly [string, string] {
   return deletes.length === writes.length ? ['delete', 'deleting'] : ['change', 'changing']
 }
 
+const crashesIn = cached((lesson: Lesson) => lesson.records('crash'))
+
 /** The bar's label as the transaction goes through its phases. */
 function stagesOf(
   lesson: Lesson,
@@ -53,9 +55,9 @@ function stagesOf(
 ): Stage[] {
   const { name, host, coordinator, writes, from, proposed, to, outcome, stale } = transaction
   const what = writes.length > 2 ? `${writes.length} files` : writes.join(', ')
-  const crash = lesson
-    .records('crash')
-    .find((each) => each.host === coordinator && proposed < each.index && each.index < to)
+  const crash = crashesIn(lesson).find(
+    (each) => each.host === coordinator && proposed < each.index && each.index < to,
+  )
   const firstYes = transaction.votes.find(({ vote }) => vote === 'yes')?.index ?? NONE
   const phases: [RecordIndex, string, Tone][] = [
     [from, transaction.isExplicit ? 'open' : 'reading', 'timer'],
@@ -111,10 +113,9 @@ function attemptsOf(
 }
 
 /** A crash ends a server's bar. It is in doubt again once it has restarted and found PREPARED in its log. */
-const renewedDoubts = (lesson: Lesson, ids: readonly string[]): LessonRecord<'recovered'>[] =>
-  lesson
-    .records('recovered')
-    .filter(({ state, name }) => state === 'prepared' && ids.includes(name))
+const renewedDoubts = cached((lesson: Lesson) =>
+  lesson.records('recovered').filter(({ state }) => state === 'prepared'),
+)
 
 function describeTransactions(lesson: Lesson): void {
   const laneFor = trackOf(lesson, 'Transaction', -1)
@@ -153,7 +154,8 @@ function describeTransactions(lesson: Lesson): void {
       topics(decision.index)
     }
     const yes = votes.filter(({ vote }) => vote === 'yes')
-    for (const { host, index, name: id } of [...yes, ...renewedDoubts(lesson, ids)]) {
+    const renewed = renewedDoubts(lesson).filter((each) => ids.includes(each.name))
+    for (const { host, index, name: id } of [...yes, ...renewed]) {
       const learned = decisions.find(
         (each) => each.host === host && each.name === id && each.index > index,
       )
