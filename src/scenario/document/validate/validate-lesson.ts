@@ -69,9 +69,6 @@ function checkOutcome(document: ScenarioDocument, { when, text }: Outcome, place
 export function checkSuggestion(document: ScenarioDocument, suggestion: Suggestion): void {
   const place = `suggestions ${quoteValue(suggestion.label)}`
   for (const condition of suggestion.when ?? []) checkCondition(document, condition, place)
-  const { notBefore } = suggestion
-  if (notBefore !== undefined && !document.story.some(({ id }) => id === notBefore))
-    throw new Refusal(place, `there is no step ${quoteValue(notBefore)}`)
   if ('scene' in suggestion) {
     if (suggestion.outcome) checkOutcome(document, suggestion.outcome, `${place}: outcome`)
     return

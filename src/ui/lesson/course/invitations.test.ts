@@ -126,6 +126,13 @@ test.for(SHORT_COURSE.lessons)(
   },
 )
 
+// Validation cannot demand this, because a teacher's file may leave that step out.
+test.for(lessons)('in $id, each suggestion waits for a step that exists', (lesson) => {
+  const ids = lesson.story.map(({ id }) => id)
+  const suggestions = [lesson, ...lesson.story].flatMap((each) => each.suggestions ?? [])
+  expect(suggestions.filter(({ notBefore }) => notBefore && !ids.includes(notBefore))).toEqual([])
+})
+
 test.for([
   ['read', null, true],
   ['read', 'ethernet-collision', false],

@@ -273,6 +273,6 @@ test('a released link to a scene, whose programs dirty no pages, is still that s
       ...sceneInputs(wholeSystem, SCENES[0]),
       parameters,
     })
-  expect(sceneWith({ fanOut: 'parallel' })).toEqual(SCENES[0])
+  expect(sceneWith({ fanOut: 'parallel' })).toEqual({ ...SCENES[0], notBefore: 'write' })
   expect(sceneWith({})).toBeUndefined()
 })
