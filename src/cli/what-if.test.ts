@@ -43,7 +43,8 @@ test.each(['crash', 'reboot', 'isolate', 'lose'])(
   async (fault) => {
     const { windows } = await mapOf('lost-reply', '--fault', fault)
     expect(windows.length).toBeGreaterThan(3)
-    for (const { at, fromMs, toMs, target, result: _result, ...outcome } of windows) {
+    for (const { at, reboot, fromMs, toMs, target, result: _result, ...outcome } of windows) {
+      expect(reboot).toBeNull()
       const ms = parseTime(at.split(':')[0]) / 1e6
       expect(fromMs <= ms && ms < toMs, at).toBe(true)
       expect(at).toContain(`:${fault}:${target}`)
