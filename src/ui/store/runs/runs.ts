@@ -147,7 +147,7 @@ export class Runs {
     const finished = this.early.take(job)
     if (finished) {
       Object.assign(incoming, finished)
-      // Whoever has requested the run must first queue the moves that wait for it.
+      // The run is shown in a later task, so that the caller can first queue the actions that wait for it.
       this.arriving = show
       return void setTimeout(() => this.arriving === show && this.showFinished())
     }
