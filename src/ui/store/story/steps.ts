@@ -93,7 +93,7 @@ function isBeyond(cursor: Cursor, begin: Cursor): boolean {
 }
 
 /** The step that the cursor is at or approaches. A question stays until the next step is reached. */
-export function currentStep(position: StoryPosition): number {
+export const currentStep = cached((position: StoryPosition): number => {
   const { storySteps, cursor, approach, document = null, run = null, inputs = null } = position
   if (approach && approach.storyStep !== null) return approach.storyStep
   const last = lastStep(position)
@@ -101,7 +101,7 @@ export function currentStep(position: StoryPosition): number {
   if (!here || !isBeyond(cursor, here)) return last
   if (storyOf({ ...position, document, run, inputs })[last]?.ask) return last
   return stepAfter(position, last) ?? last
-}
+})
 
 /** The next step at another instant, if that is later in the same run. */
 function stepAfter(position: StoryPosition, index: number): number | null {
@@ -122,7 +122,8 @@ export function sideOfStep(state: AppState): 'before' | 'at' | 'after' {
   return compareCursors(cursor, here) < 0 ? 'before' : isBeyond(cursor, here) ? 'after' : 'at'
 }
 
-function lastStep(position: StoryPosition): number {
+/** Dozens of selectors ask for it after each change of the state. */
+const lastStep = cached((position: StoryPosition): number => {
   const { storySteps, cursor, pinned = 0, document } = position
   if (isComposed(document)) return composedStep(position)
   const latest = storyStepAt(storySteps, cursor)
@@ -132,7 +133,7 @@ function lastStep(position: StoryPosition): number {
   const isAtStart = b && (compareCursors(cursor, b) < 0 || (cursor.time === 0 && !isPinned))
   if (document?.storyOrder === 'listed' && isAtStart) return stepOrder(position)[0] ?? latest
   return isPinned ? pinned : latest
-}
+})
 
 export function adjacentStep(
   position: StoryPosition,
