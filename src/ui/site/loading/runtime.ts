@@ -1,5 +1,6 @@
 /** Everything that acts on the store. The gallery appears without it, and `page-store.ts` loads it. */
 import type { StoreApi } from 'zustand/vanilla'
+import { loadGestures } from '../../drawing/picture/load-gestures.ts'
 import { loadGlossary } from '../../lesson/glossary/use-glossary.ts'
 import type { Store } from '../../store/app-state.ts'
 import { Address } from '../../store/links/address.ts'
@@ -50,6 +51,8 @@ export function start(store: StoreApi<Store>, pressed: readonly KeyboardEvent[])
   if (store.getState().screen === 'gallery') {
     runs.startWorker()
     void loadGlossary()
+    // The first picture requests them again, and then reports a failure.
+    loadGestures().catch(() => undefined)
   }
   // Opening the lesson repeats whatever fails here, and then reports it.
   runs.early.onFinished = (run) =>
