@@ -74,7 +74,7 @@ async function card(page) {
 async function ownScenario(page) {
   await press(page, 'New scenario')
   await page.getByRole('button', { name: /^A missed multicast/ }).click()
-  await page.getByText('P3 missed it').first().waitFor()
+  await page.getByText('P3 missed it').filter({ visible: true }).first().waitFor()
   await settled(page)
 }
 
