@@ -33,6 +33,7 @@ import { recordCourse, recordReadings, recordScreens } from './screens.ts'
 import { sessionLinks } from './sessions.ts'
 import { recordTeacherSteps } from './teacher-steps.ts'
 import { recordAnnotations, recordLectures } from './teaching.ts'
+import { recordTexts } from './texts.ts'
 import { recordTimelines } from './timelines.ts'
 import { recordViews } from './views.ts'
 import { recordWork } from './work.ts'
@@ -123,6 +124,7 @@ export const RECORDERS = {
   lectures: recordLectures,
   annotations: recordAnnotations,
   outlines: recordOutlines,
+  texts: recordTexts,
   'own-scenarios': recordOwnScenarios,
   assignments: recordAssignments,
   views: recordViews,
