@@ -196,6 +196,10 @@ describe('likely mistakes', () => {
       [state, { send: { to: 'b', value: '2 * x' } }],
       [{ receive: true }],
     ],
+    ['-0.5 is sent as 0', [{ reply: { value: -0.5 } }]],
+    ['1.5 is sent as 1', [{ abort: { at: 'b', transaction: 1.5 } }]],
+    ['and not 2.5', [{ write: { at: 'b', transaction: 1, label: 'A', by: 2.5 } }]],
+    ['“né” becomes “n?”', [{ allocate: { as: 's', bytes: 8, text: 'né' } }]],
     [
       'The request goes to a group that no script joins',
       [{ send: { to: 'all' } }],
@@ -257,6 +261,41 @@ describe('likely mistakes', () => {
     ])
       expect(scriptWarnings(load(text).document)).toEqual([])
     expect(library.flatMap((document) => scriptWarnings(document))).toEqual([])
+  })
+
+  test.each([
+    [{ value: 21 }, ' 21', null],
+    [{ value: -2147483648 }, ' -2147483648', null],
+    [{ value: true }, ' 1', null],
+    [{ value: '8' }, ' 8', null],
+    [{ value: { switch: 'size' } }, ' 8', null],
+    [{ value: 2.5 }, ' 2', '2.5 is sent as 2, because'],
+    [{ value: '2.5' }, ' 2', '2.5 is sent as 2, because'],
+    [{ value: 5_000_000_000 }, ' 705032704', '5000000000 is sent as 705032704,'],
+    [{ value: { switch: 'mode' } }, ' 0', '“off” is not a number'],
+    [{ value: { switch: 'mode', map: { off: 0.5, on: 1 } } }, ' 0', 'The parameter mode can give'],
+    [{ value: { switch: 'half' } }, ' 1', '1.5 is sent as 1,'],
+    [{ message: 'café' }, 'café 0', null],
+    [{ message: 'SEVENTEEN-LETTERS' }, 'SEVENTEEN-LETTERS 0', null],
+    [
+      { message: 'SEVENTEEN-LETTERS', grant: { segment: 's', rights: 'read' } },
+      'SEVENTEEN-LETTER 0',
+      'is sent as “SEVENTEEN-LETTER”',
+    ],
+  ])('include a constant that does not arrive as written: %j', async (fields, arrives, warning) => {
+    const half = { key: 'half', label: 'Half', kind: 'number', unit: '', default: 1 }
+    const sender = [{ allocate: { as: 's', bytes: 8 } }, { send: { to: 'b', ...fields } }]
+    const receiver = [
+      { receive: true },
+      { log: '[{value:message} {value:msg.value}]' },
+      { reply: {} },
+    ]
+    const all = [...switches, { ...half, min: 1, max: 2, step: 0.5 }]
+    expect(await run(scenario(sender, receiver, { switches: all }))).toMatchObject({
+      status: 0,
+      notes: [`B.b: [${arrives}]`],
+      warnings: warning ? [expect.stringContaining(warning)] : [],
+    })
   })
 
   test('leave the meaning of the file as it is', async () => {

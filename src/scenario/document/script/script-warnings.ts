@@ -9,12 +9,12 @@ import type { ScenarioDocument } from '../document.ts'
 import { describePath } from '../loading/plain.ts'
 import { either } from '../refusal.ts'
 import { expressionProblems } from '../validate/expression-warnings.ts'
+import { changedConstants, type Finding } from './script-constants.ts'
 import type { Site } from './script-expressions.ts'
 import { type Operation, ownSites, receives, takes } from './script-operations.ts'
 import { operandExpression, ScriptTypes } from './script-types.ts'
 import { atomsWithMark } from './value-type.ts'
 
-type Finding = readonly [path: Site['path'], says: string]
 interface Subject {
   readonly document: ScenarioDocument
   readonly types: ScriptTypes
@@ -30,7 +30,7 @@ export function scriptWarnings(
   const subject = { document, types, faults }
   const rules = [
     inExpressions,
-    textAsNumber,
+    changedConstants,
     deadHandlers,
     unheardPost,
     unheardSend,
@@ -81,20 +81,6 @@ function inObservers({ document, types }: Subject): readonly Finding[] {
           : [],
       ),
     ),
-  )
-}
-
-/** In `"transaction": "t"` the author means the variable t, but a text is a constant. */
-function textAsNumber({ types }: Subject, { op, path, script }: Operation): readonly Finding[] {
-  const verbs = ['send', 'reply', 'replyWithSegment', 'forward', 'write', 'commit', 'abort']
-  return Object.entries(op).flatMap(([verb, fields]) =>
-    (verbs.includes(verb) ? ['value', 'transaction'] : []).flatMap((key): Finding[] => {
-      const text: unknown = fields[key]
-      if (typeof text !== 'string' || Number.isFinite(Number(text))) return []
-      const form = types.stored.has(`${script}.${text}`) ? 'variable' : 'expr'
-      const says = `The text “${text}” is not a number, so it is sent as 0. Write { "${form}": "${text}" }.`
-      return [[[...path, verb, key], says]]
-    }),
   )
 }
 
