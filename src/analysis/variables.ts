@@ -1,5 +1,6 @@
 /** The displayed value of a program’s variable. It has a numeric and a text field; the later change wins. */
 import { Field } from '../simulation/trace/fields.ts'
+import { Kind } from '../simulation/trace/kinds.ts'
 import { type EntityId, NONE, type RecordIndex } from '../simulation/trace/record.ts'
 import type { Trace } from '../simulation/trace/trace.ts'
 
@@ -21,4 +22,16 @@ export function heldBy(trace: Trace, variable: EntityId, prefix: number): Held |
     field: Field.value,
     changedAt: value,
   }
+}
+
+/** A protocol's variable has no record of its own when a restart erases it. Only its node's handlers report that. */
+export function isErased(trace: Trace, variable: EntityId, held: Held, prefix: number): boolean {
+  const [host, name] = [trace.parentOf(variable), trace.localName(variable)]
+  const boot = trace.lastChange(host, Field.incarnation, prefix)
+  if (boot === NONE || boot < held.changedAt) return false
+  const reported = trace
+    .recordsOfKind(Kind.linesExecuted)
+    .filter((record) => record > held.changedAt && record < prefix && trace.entity(record) === host)
+    .map((record) => JSON.parse(trace.field(record, 'linesExecuted', 'values'))[name])
+  return reported.findLast((value) => value !== undefined) === null
 }

@@ -10,7 +10,7 @@ import type { HostSetup } from '../../simulation/trace/setup.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
 import { servedBy } from '../served.ts'
 import { runsFrom } from '../timers.ts'
-import { heldBy } from '../variables.ts'
+import { heldBy, isErased } from '../variables.ts'
 import { acrossNs } from '../wire/signal.ts'
 import { STATE_WORDS } from '../wording/describe-change.ts'
 import {
@@ -142,7 +142,7 @@ function processBadge({ trace, prefix }: Looked, process: EntityId, state: strin
 function variableFacts(at: Looked, variable: EntityId): Fact[] {
   const { trace, prefix } = at
   const held = heldBy(trace, variable, prefix)
-  if (!held) return []
+  if (!held || isErased(trace, variable, held, prefix)) return []
   const term = trace.localName(variable)
   return [{ term, value: held.words, mono: true, ...sinceLastChange(at, variable, held.field) }]
 }

@@ -20,8 +20,8 @@ export interface Handler {
   readonly message: EntityId
   /** In the order in which they were first reached, with commas between them. */
   lines: string
-  /** The `repr` of each variable that it changed. */
-  values: Readonly<Record<string, string>>
+  /** The `repr` of each variable that it changed, or null for one that no longer exists, as after a restart. */
+  values: Readonly<Record<string, string | null>>
   readonly writes: Write[]
   readonly sends: RecordIndex[]
 }
@@ -99,4 +99,4 @@ export const valueAt = (
   host: EntityId,
   name: string,
   prefix: number,
-): string | undefined => lastChange(trace, host, name, prefix)?.values[name]
+): string | undefined => lastChange(trace, host, name, prefix)?.values[name] ?? undefined

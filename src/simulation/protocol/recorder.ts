@@ -231,7 +231,10 @@ export class Recorder implements Listener {
       values.set(name, text)
       return [[name, shortenText(text, SHOWN_MAX)]]
     })
-    this.reportLines(entity, JSON.stringify(Object.fromEntries(changed)))
+    const erased = [...values.keys()].filter((name) => !state.fields.has(name))
+    for (const name of erased) values.delete(name)
+    const all = [...changed, ...erased.map((name) => [name, null])]
+    this.reportLines(entity, JSON.stringify(Object.fromEntries(all)))
     return texts
   }
 
@@ -327,10 +330,9 @@ export class Recorder implements Listener {
     this.drawing?.drawFigures()
   }
 
-  private stateLoss({ id, state }: Machine): void {
+  private stateLoss({ id }: Machine): void {
     const { entity: host, power: at, values, initial = values } = this.hostOf(id)
-    const held = new Map([...values].filter(([name]) => state.fields.has(name)))
-    const loss = erasedBy(id.kind, this.cluster.protocol.display, held, initial)
+    const loss = erasedBy(id.kind, this.cluster.protocol.display, values, initial)
     if (loss) this.sim.work?.decisions.push({ at, host, ...loss, rule: 'crash', restsOn: [] })
   }
 

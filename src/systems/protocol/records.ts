@@ -7,7 +7,9 @@ export const records = {
     message: entity('the message that it handles, -1 for none'),
   }),
   linesExecuted: point(4001, 'signal', 'host: its handler has returned', {
-    values: text('the variables that it changed, as a JSON object of their `repr`'),
+    values: text(
+      'the variables that it changed, as a JSON object of their `repr`, with null for one that no longer exists',
+    ),
     lines: stored(text('line numbers with commas between them, in the order first reached'), 'b'),
   }),
   messageSent: point(4002, 'message', 'frame', {
