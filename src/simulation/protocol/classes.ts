@@ -76,6 +76,8 @@ export class Classes {
     if (value instanceof NodeId) return [value]
     if (value instanceof PyClass) return this.nodesOfClass(value)
     if (typeof value === 'string') {
+      // The name may be the first use of its class's nodes.
+      if (!this.byName.has(value)) for (const cls of this.defined) this.of(cls)
       const node = this.byName.get(value)
       if (node) return [node]
       throw new PythonError(`There is no node “${value}”.`)

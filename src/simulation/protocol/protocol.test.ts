@@ -20,6 +20,17 @@ function run(protocol, faults = [], more = {}, level = 'everything') {
   return { ...result, of, marks: of('nodeMarked').map(({ label }) => label) }
 }
 
+test.each(['lanes("C2", "C1")', 'latency(1, sender="C2")', 'clock("C2", offset=5)'])(
+  '%s finds a node whose class has not been used yet',
+  (call) => {
+    const clients = 'class Client(Node):\n    count = 2\n'
+    expect(load({ protocol: clients + call }).sentence).toBeUndefined()
+    expect(load({ protocol: clients + call.replace('C2', 'C3') }).sentence).toContain(
+      'no node “C3”',
+    )
+  },
+)
+
 const STREAM = `
 class Sender(Node):
     def start(self):
