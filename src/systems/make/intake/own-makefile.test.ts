@@ -30,6 +30,11 @@ describe('a makefile of one’s own', () => {
     expect(slides.map(({ name }) => name)).toEqual(['graph', 'made', 'end', 'takeaway'])
     for (const { text } of slides) expect(text).not.toMatch(/big\.o|[{}]/)
   })
+  test('does not have its times called invented', () => {
+    const { metrics, sweeps } = own()
+    expect(sweeps[0].note).toMatch(/^Speedup cannot exceed the lowest bound/)
+    expect(JSON.stringify([metrics, sweeps])).not.toContain('invented')
+  })
   test('is carried by the link, and can be written over', () => {
     const document = own()
     const state = {

@@ -132,8 +132,13 @@ function written(base: ScenarioDocument, text: string, graph: MakeGraph): Scenar
     processes: base.processes.map((part) =>
       isMaster(part) ? { ...part, args: argumentsOf(part, text) } : part,
     ),
-    sweeps: (base.sweeps ?? []).map(({ x, ...sweep }) => ({
+    // The times are the makefile's, so the lesson's remarks on its invented ones do not apply.
+    metrics: base.metrics.map((each) =>
+      each.name === 'speedupRatio' ? { ...each, label: 'Speedup' } : each,
+    ),
+    sweeps: (base.sweeps ?? []).map(({ x, note, ...sweep }) => ({
       ...sweep,
+      ...(note && { note: note.replace('The job times are invented. ', '') }),
       x: { ...x, values: x.values.filter((value) => Number(value) <= PROCESSORS_MAX) },
     })),
     story: base.story

@@ -281,7 +281,7 @@ export const parallelMake = scenarioDocument({
         { name: 'bound: critical path', metric: 'speedupByPath', set: { processors: 1 } },
         { name: 'bound: file server', metric: 'speedupByServer', set: { processors: 1 } },
       ],
-      note: 'The job times are invented. Speedup cannot exceed the lowest of the three bounds.',
+      note: 'The job times are invented. Speedup cannot exceed the lowest bound. A bound that lies far above the results is not drawn.',
     },
     {
       id: 'virtual',
