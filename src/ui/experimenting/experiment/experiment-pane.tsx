@@ -59,13 +59,17 @@ export function ExperimentPager(): ReactElement | null {
   const isDecided = useApp(isAtResult)
   // The end of a run with an unmet goal follows the numbered steps.
   const numbered = useApp((s) => count - (explanationHere(s)?.steps.at(-1)?.isAtEnd ? 1 : 0))
+  // Only a counterexample has a step for each numbered cause. Elsewhere, “3 of 3” might stand above a list of four.
+  const hasStepPerCause = useApp((s) => !!explanationHere(s)?.steps[0]?.lines)
   if (count < 2) return null
+  const ofCauses = index < numbered ? `${index + 1} of ${numbered}` : 'End'
+  const ofSteps = isDecided ? 'Result' : `Step ${index + 1} of ${count}`
   return (
     <div className="experiment-pager">
       <Button look="line" aria-disabled={index === 0} onClick={() => pageExperiment(store, -1)}>
         Back
       </Button>
-      <span>{index < numbered ? `${index + 1} of ${numbered}` : 'End'}</span>
+      <span>{hasStepPerCause ? ofCauses : ofSteps}</span>
       <Button look="line" aria-disabled={isDecided} onClick={() => pageExperiment(store, 1)}>
         Next
       </Button>
