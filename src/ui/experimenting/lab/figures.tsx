@@ -4,6 +4,7 @@ import {
   CATEGORIES,
   CATEGORY_IDS,
   type Category,
+  isRecalled,
   provenanceLabel,
 } from '../../../analysis/wording/provenance.ts'
 import { count } from '../../../base/words.ts'
@@ -165,11 +166,14 @@ function Section({ category, rows, results, documents }: TableProps): ReactEleme
   const { title, about } = CATEGORIES[category]
   const members = rows.filter((row) => row.category === category)
   if (members.length === 0) return null
+  // A value that is quoted from memory validates nothing, so it does not count as a prediction.
+  const recalled = members.filter(({ tag }) => category === 'prediction' && isRecalled(tag)).length
   return (
     <section className="paper" aria-label={title}>
       <header>
         <h2>
-          {title} ({members.length})
+          {title} ({members.length - recalled}
+          {recalled > 0 ? `, besides ${recalled} recalled` : ''})
         </h2>
         <p>{about}</p>
       </header>
