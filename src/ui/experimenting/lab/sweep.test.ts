@@ -91,6 +91,19 @@ test('a load that completes although an assumption failed is marked, and not cal
   expect(captionOf(chart, series).join()).toMatch(/^! Assumption failed at 5\s%[^✕]*$/)
 })
 
+test.each([3, 11, 21])('a saved plot of %i failed points has the count of each', (length) => {
+  const values = Array.from({ length }, (_, i) => i / 2).join()
+  const chart = chartAt(
+    `scenario=program-load&switch=lossPercent&values=${values}&metric=loadMs&seeds=10`,
+  )
+  const results = invented(chart, ({ seed }) => ({
+    metrics: { loadMs: seed > 2 ? 400 : null },
+    failures: seed > 3 ? [{ kind: 'violation', check: 'logs', sentence: '' }] : [],
+    checks: [{ id: 'logs', label: 'Logs match', says: '', kind: 'safety' }],
+  }))
+  expect(textsOn(chart, results).filter((text) => text === '8 of 10, ✕ 7')).toHaveLength(length)
+})
+
 test('a sweep checks its runs, and crosses out a choice by its label', () => {
   const chart = chartAt(
     'scenario=raft-log&switch=bug&values=none,no-repair&seeds=3&do=139ms:crash:S2',

@@ -159,7 +159,8 @@ function drawLine(
   })
 }
 
-function drawPoint(sketch: Sketch, [x, y]: Point, series: Series, index: number): void {
+function drawPoint(canvas: PlotCanvas, [x, y]: Point, series: Series, index: number): void {
+  const { sketch } = canvas
   const { hollow, failed, warned, missing, note } = series.details?.[index] ?? {}
   if (failed) sketch.path(`M${x} ${y}${FAILURE_CROSS}`, { stroke: 'loss', weight: 2 })
   if (!missing) drawSymbol(sketch, [x, y], series, hollow)
@@ -167,8 +168,13 @@ function drawPoint(sketch: Sketch, [x, y]: Point, series: Series, index: number)
   if (!note) return
   const width = textWidth(note, 12, false)
   const centre = clamp(x, width / 2, sketch.width - width / 2 - 1)
+  // Where points lie close together, their notes are stacked towards the middle of the plot.
+  const inwards = y > centreOf(canvas.box)[1] ? -1 : 1
+  const further = [32, 47, 62, 77, 92].map((dy) => inwards * dy)
   const box = sketch.firstFree(
-    (warned ? [17, -28] : [-17, 17]).map((dy) => boxAround([centre, y + dy], width, 12)),
+    [...(warned ? [17, -28] : [-17, 17]), ...further].map((dy) =>
+      boxAround([centre, y + dy], width, 12),
+    ),
   )
   const ink = failed ? 'loss-ink' : 'ink'
   if (!box) return
@@ -178,19 +184,20 @@ function drawPoint(sketch: Sketch, [x, y]: Point, series: Series, index: number)
 }
 
 function drawPoints(
-  { sketch, highlights, live }: PlotCanvas,
+  canvas: PlotCanvas,
   plot: Plot,
   series: readonly Series[],
   place: (point: Point) => Point,
   labelRoom: number,
 ): void {
+  const { sketch, highlights, live } = canvas
   const lastOf = ({ points }: Series): number => points.at(-1)?.[1] ?? 0
   for (const each of plot.legend ? series : series.toSorted((a, b) => lastOf(b) - lastOf(a))) {
     const { points, label, tone, dots } = each
     const last = points.at(-1)
     if (!last) continue
     const marked = dots ? points : plot.legend ? [] : [last]
-    for (const [i, point] of marked.entries()) drawPoint(sketch, place(point), each, i)
+    for (const [i, point] of marked.entries()) drawPoint(canvas, place(point), each, i)
     const [x, y] = place(last)
     const width = Math.min(labelRoom - SYMBOL_ROOM, textWidth(label, 14) + 8)
     const box = sketch.firstFree(
