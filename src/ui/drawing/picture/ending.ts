@@ -3,7 +3,7 @@ import type { FigurePlan } from '../../../analysis/lesson/figure-plan.ts'
 import { clamp } from '../../../base/arithmetic.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { Sketch } from './sketch.ts'
-import { textWidth } from './text.ts'
+import { wrapText } from './wrap-text.ts'
 
 const MARGIN = 12
 const PADDING = 6
@@ -13,26 +13,16 @@ const outcomeSize = (width: number): number =>
   width < 560 ? 14 : clamp(Math.round(width / 52), 17, 32)
 const lineHeight = (size: number): number => size + 4
 
-function wrapped(text: string, size: number, room: number): string[] {
-  const lines: string[] = []
-  for (const word of text.split(' ').filter(Boolean)) {
-    const longer = `${lines.at(-1)} ${word}`
-    if (lines.length > 0 && textWidth(longer, size) <= room) lines[lines.length - 1] = longer
-    else lines.push(word)
-  }
-  return lines
-}
-
 /** It has room for the final outcome from the start, so that the chart above it never moves. */
 export function drawEnding(width: number, plan: FigurePlan, cursor: Cursor, scale = ''): Sketch {
   const [size, room] = [outcomeSize(width), width - 2 * MARGIN]
   const [now, final] = [cursor, { time: plan.endNs, ordinal: -1 }].map(plan.outcomeAt)
   const [lines = [], finalLines = []] = [now, final].map((outcome) =>
-    wrapped(outcome ? `${outcome.isHarm ? '✕ ' : ''}${outcome.text}` : '', size, room),
+    wrapText(outcome ? `${outcome.isHarm ? '✕ ' : ''}${outcome.text}` : '', size, room),
   )
   const count = Math.max(lines.length, finalLines.length)
   const top = count > 0 ? count * lineHeight(size) + 2 * PADDING : 0
-  const notes = wrapped(`${scale} ${plan.note}`, NOTE_SIZE, room)
+  const notes = wrapText(`${scale} ${plan.note}`, NOTE_SIZE, room)
   const sketch = new Sketch(width, top + notes.length * lineHeight(NOTE_SIZE) + PADDING)
   if (now) {
     const box = { x: 2, y: 0, width: width - 4, height: top }

@@ -3,7 +3,7 @@ import type { Chart, Series } from '../../../many-runs/lab/chart.ts'
 import { captionOf } from '../../../many-runs/lab/chart-words.ts'
 import { Shapes } from '../../drawing/picture/shapes.tsx'
 import { Sketch } from '../../drawing/picture/sketch.ts'
-import { textWidth } from '../../drawing/picture/text.ts'
+import { wrapText } from '../../drawing/picture/wrap-text.ts'
 import { svgFile, toPng } from '../../teaching/share/picture-file.ts'
 import { renderOffPage } from '../../teaching/share/render-off-page.ts'
 import { drawingOf } from './draw-chart.ts'
@@ -19,20 +19,11 @@ const CAPTION_TYPE = 11
 const CAPTION_LINE = 14
 const LOWEST_PLOT = 230
 
-function wrapped(text: string): string[] {
-  const lines: string[] = []
-  for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`
-    if (lines.length > 0 && textWidth(longer, CAPTION_TYPE, false) <= ROOM)
-      lines.splice(-1, 1, longer)
-    else lines.push(word)
-  }
-  return lines
-}
-
 /** It has the shape of a slide, unless its rows or its caption need more height. */
 export function slideOf(chart: Chart, series: readonly Series[]): Sketch {
-  const caption = captionOf(chart, series).flatMap(wrapped)
+  const caption = captionOf(chart, series).flatMap((text) =>
+    wrapText(text, CAPTION_TYPE, ROOM, false),
+  )
   const drawing = drawingOf(chart, series)
   const below = caption.length * CAPTION_LINE + MARGIN
   const height = Math.max(HEIGHT - TITLE_HEIGHT - below, drawing.height(ROOM, LOWEST_PLOT))

@@ -6,7 +6,9 @@ import type { PictureRun } from '../../../drawing/picture/moment.ts'
 import { TITLE } from '../../../drawing/picture/panels.ts'
 import { type Panel, type PictureSize, type Size, sceneOf } from '../../../drawing/picture/scene.ts'
 import { Sketch } from '../../../drawing/picture/sketch.ts'
+import { widest } from '../../../drawing/picture/text.ts'
 import { lackedHeight } from '../../../drawing/picture/whole-figure.ts'
+import { wrapText } from '../../../drawing/picture/wrap-text.ts'
 import { withMachines } from './with-machines.ts'
 
 export interface Figure extends Size {
@@ -15,6 +17,10 @@ export interface Figure extends Size {
 }
 
 const HEADING = 44
+const LARGEST_TITLE = 22
+/** A title that would be smaller continues on another line. */
+const SMALLEST_TITLE = 16
+const TITLE_LINE = 26
 const TITLE_WIDTH = 900
 const LANE_HEIGHT = 80
 const WIDTHS = [760, 900, 1080, 1300, 1560, 1900, 2400, 3000, 4000, 6000, 9000]
@@ -50,9 +56,13 @@ function withHeading(title: string, { width, height }: Size, panels: readonly Pa
   if (!title) return { title, width, height, panels }
   // A wide figure is shown smaller, so its title grows.
   const scale = Math.max(1, width / TITLE_WIDTH)
-  const added = Math.ceil(HEADING * scale)
-  const sketch = new Sketch(width / scale, HEADING)
-  sketch.text([12, HEADING / 2], title, { size: 22, bold: true, room: sketch.width - 24 })
+  const room = width / scale - 24
+  const lines = wrapText(title, SMALLEST_TITLE, room)
+  const size = Math.min(LARGEST_TITLE, room / widest(lines, 1))
+  const sketch = new Sketch(width / scale, HEADING + (lines.length - 1) * TITLE_LINE)
+  const added = Math.ceil(sketch.height * scale)
+  for (const [i, line] of lines.entries())
+    sketch.text([12, HEADING / 2 + i * TITLE_LINE], line, { size, bold: true, room })
   const heading = { name: '', comparedRun: 1, x: 0, y: 0, scale, sketch } as const
   const below = panels.map((panel) => ({ ...panel, y: panel.y + added }))
   return { title, width, height: height + added, panels: [heading, ...below] }
