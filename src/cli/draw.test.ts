@@ -49,6 +49,18 @@ test.each([
   expect(width / height).toBeLessThan(2)
 })
 
+test.each([
+  ['Χαμένη απάντηση: γιατί ο διακομιστής εκτελεί την ίδια πράξη δύο φορές;', 20],
+  ['返信が失われた'.repeat(11), 16],
+])('the title “%s” is drawn whole, at %i px or more', async (title, least) => {
+  const { out } = await draw(`title ${title}\n${LOST}`)
+  const heading = /<g .*?<\/g>/.exec(out)[0]
+  expect(wordsOf(heading).replaceAll(' ', '')).toBe(title.replaceAll(' ', ''))
+  expect(Number(/font-size="(.*?)"/.exec(heading)[1])).toBeGreaterThanOrEqual(least)
+  // The outcome's cross is a path.
+  expect([wordsOf(out).includes('✕'), out.includes('<desc>✕</desc></path>')]).toEqual([false, true])
+})
+
 test('a title stays text, and holds no character that XML forbids', async () => {
   const { out } = await draw(`title <b>A</b> & \uffff"B"\n${LOST}`)
   expect(wordsOf(out)).toContain('&lt;b&gt;A&lt;/b&gt; &amp;  &quot;B&quot;')

@@ -5,8 +5,63 @@ import { type ReactElement, useState } from 'react'
 import { isolateDirection } from '../../../base/text-direction.ts'
 import type { Shape, Sketch } from './sketch.ts'
 import { FONT, MONO } from './text.ts'
+import { hasSign, partsOf, SIGN_PATHS, type TextPart } from './text-signs.ts'
 
 const themed = (token: string): string => `var(--${token})`
+
+function textElement(
+  shape: Extract<Shape, { type: 'text' }>,
+  key: number | string,
+  event: number | undefined,
+  colour: string,
+): ReactElement {
+  const { id, at, text, full, size, bold, anchor } = shape
+  const [x, y] = [at[0], at[1] + 0.35 * size]
+  const className = id === undefined ? undefined : 'moving'
+  const moved = { className, transform: `translate(${x} ${y})` }
+  const data = { 'data-event': event, 'data-truncated': text === full ? undefined : full }
+  const font = {
+    fontSize: size,
+    fontFamily: shape.mono ? MONO : undefined,
+    fontWeight: bold ? 700 : 400,
+  }
+  // The x and y of a text cannot have a CSS transition; its transform can.
+  if (!hasSign(text))
+    return (
+      <text
+        key={key}
+        {...(className ? moved : { x, y })}
+        {...font}
+        textAnchor={anchor}
+        fill={colour}
+        {...data}
+      >
+        {isolateDirection(text)}
+      </text>
+    )
+  const partElement = ({ text: part, left, width }: TextPart, i: number): ReactElement =>
+    hasSign(part) ? (
+      <path
+        key={i}
+        d={SIGN_PATHS[part]}
+        transform={`translate(${left} 0) scale(${width / 100})`}
+        fill="none"
+        stroke={colour}
+        strokeWidth={bold ? 13 : 9}
+      >
+        <desc>{part}</desc>
+      </path>
+    ) : (
+      <text key={i} x={left} {...font} fill={colour}>
+        {isolateDirection(part)}
+      </text>
+    )
+  return (
+    <g key={key} {...moved} {...data}>
+      {partsOf(shape).map(partElement)}
+    </g>
+  )
+}
 
 export function shapeElement(
   shape: Shape,
@@ -16,27 +71,7 @@ export function shapeElement(
 ): ReactElement {
   const colour = (token: string | undefined): string => (token ? colourOf(token) : 'none')
   const className = shape.id === undefined ? undefined : 'moving'
-  if (shape.type === 'text') {
-    const { at, text, full, size, bold, anchor, ink = 'ink' } = shape
-    const [x, y] = [at[0], at[1] + 0.35 * size]
-    // The x and y of a text cannot have a CSS transition; its transform can.
-    const place = className ? { className, transform: `translate(${x} ${y})` } : { x, y }
-    return (
-      <text
-        key={key}
-        {...place}
-        data-event={event}
-        fontSize={size}
-        fontFamily={shape.mono ? MONO : undefined}
-        fontWeight={bold ? 700 : 400}
-        textAnchor={anchor}
-        fill={colour(ink)}
-        data-truncated={text === full ? undefined : full}
-      >
-        {isolateDirection(text)}
-      </text>
-    )
-  }
+  if (shape.type === 'text') return textElement(shape, key, event, colour(shape.ink ?? 'ink'))
   const paint = {
     className,
     'data-event': event,
