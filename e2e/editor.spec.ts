@@ -105,6 +105,17 @@ test('the preview keeps its step through edits and errors, opens as a lesson, an
   await expect(problems(page)).toContainText('no processor “z80”')
 })
 
+test('the preview has room for all the buttons beside its tabs', async ({ app, page }) => {
+  await openWith(app, SCENARIO)
+  const tabs = preview(page).getByRole('group', { name: 'Picture', exact: true })
+  await tabs.getByRole('button', { name: 'Timeline' }).click()
+  await expect(tabs.getByRole('button', { name: 'Fit run' })).toBeAttached()
+  await page.setViewportSize({ width: 1100, height: 800 })
+  await expect(tabs.getByRole('button', { name: 'Hide the machines' })).toBeVisible()
+  await page.screenshot({ path: '/tmp/misc-1100.png' })
+  expect(await tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0)
+})
+
 test('an invalid file is corrected by keyboard, and no shortcut fires', async ({ app, page }) => {
   await openWith(app, SCENARIO.replace('"host": "Bob"', '"host": "X"'))
   await expect(preview(page)).toContainText('The preview appears when the problem is corrected.')

@@ -82,7 +82,7 @@ function Content(): ReactElement {
         {isNarrow ? <PlaceMenu /> : null}
       </div>
       <div className="picture-place">
-        {isMap ? null : <Tabs />}
+        {isMap ? null : <Tabs isPreview />}
         {isMap ? (
           <MapPicture />
         ) : (

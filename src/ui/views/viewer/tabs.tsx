@@ -38,6 +38,8 @@ interface Props {
   readonly users?: Cover | undefined
   /** A phone draws only the machines, so no tab is chosen. */
   readonly hidesChart?: boolean
+  /** The editor's preview has little room, however wide the window is. */
+  readonly isPreview?: boolean
 }
 
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -142,7 +144,7 @@ function TimelineHint(): ReactElement {
   )
 }
 
-export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
+export function Tabs({ terminal, users, hidesChart, isPreview = false }: Props): ReactElement {
   const { setState } = useAppStore()
   const tab = useApp(tabHere)
   // In real time, single messages and frames would only flash by.
@@ -233,7 +235,9 @@ export function Tabs({ terminal, users, hidesChart }: Props): ReactElement {
       )}
       {hasTabsBelow && isWholeSession && tab === 'timeline' ? <TimelineHint /> : null}
       {tab === 'diagram' || isProtocolTab(tab) || isCovered ? null : <TimelineButtons />}
-      {isNarrow && !terminal ? null : <MachinesButton isShort={isNarrow || isCrowded} />}
+      {isNarrow && !terminal ? null : (
+        <MachinesButton isShort={isNarrow || isCrowded || isPreview} />
+      )}
     </div>
   )
 }
