@@ -5,6 +5,7 @@
 import type { ParameterValue } from '../../../simulation/trace/run-inputs.ts'
 import type { ScenarioDocument } from '../document.ts'
 import { isBinding, outcomes } from '../parameters.ts'
+import type { Bound } from '../schema/base-schemas.ts'
 import { MESSAGE_BYTES } from './script.ts'
 import type { Site } from './script-expressions.ts'
 import type { Operation } from './script-operations.ts'
@@ -34,7 +35,7 @@ function constantsIn(document: ScenarioDocument, operand: unknown): readonly Par
   if (!parameter) return []
   const isRange = parameter.kind === 'number' && !operand.map
   const inner = isRange ? [parameter.default, parameter.min + parameter.step] : []
-  return [...inner, ...outcomes<ParameterValue>(document, operand as ParameterValue)]
+  return [...inner, ...outcomes(document, operand as Bound<ParameterValue>)]
 }
 
 function problemOf(key: string, value: ParameterValue, fields: Fields): string | undefined {
