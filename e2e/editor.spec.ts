@@ -112,7 +112,6 @@ test('the preview has room for all the buttons beside its tabs', async ({ app, p
   await expect(tabs.getByRole('button', { name: 'Fit run' })).toBeAttached()
   await page.setViewportSize({ width: 1100, height: 800 })
   await expect(tabs.getByRole('button', { name: 'Hide the machines' })).toBeVisible()
-  await page.screenshot({ path: '/tmp/misc-1100.png' })
   expect(await tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0)
 })
 
