@@ -8,7 +8,7 @@ def vector(VT):
 
 def deliveries(p):
     """The latest texts, in the order of their delivery"""
-    texts = [text.split(" (")[0] for text in p.delivered[-2:]]
+    texts = ["…"] * (len(p.delivered) > 2) + [text.split(" (")[0] for text in p.delivered[-2:]]
     return (f"delivered {', '.join(texts)}", "plain") if BY_HAND and texts else None
 
 
