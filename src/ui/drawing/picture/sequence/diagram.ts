@@ -1,7 +1,6 @@
 /** The sequence diagram: lanes, phases, partitions and the playhead around the items in view. */
 
 import { chartKindOf } from '../../../../analysis/lesson/chart-kind.ts'
-import { latest } from '../../../../analysis/lesson/sorted.ts'
 import { capital } from '../../../../analysis/wording/names.ts'
 import { count } from '../../../../analysis/wording/numbers.ts'
 import { countWhile } from '../../../../base/search.ts'
@@ -20,6 +19,7 @@ import { FOOTER, type Layout, layoutOf, MARGIN } from './layout.ts'
 import { drawPartitions } from './partitions.ts'
 import { bandsAt, drawPhases, xAmong, xBetween } from './phases.ts'
 import { playheadOf } from './playhead.ts'
+import { roleBefore } from './roles.ts'
 import { drawTimeAxis, timeText, xAtTime } from './time-axis.ts'
 import { timeScaleOfDiagram } from './time-scale.ts'
 import { drawRibbons, ribbonsOf } from './transfers.ts'
@@ -31,19 +31,16 @@ interface Frame extends Layout {
 }
 
 /** `client`, or for a shared lane `5 clients`. */
-function roleOf(lane: Lane, prefix: number, room: number): string {
-  const [role = '', ...others] = lane.map(({ roles }) => latest(roles, prefix)?.text ?? '')
+function roleOf(lane: Lane, moment: Moment, room: number): string {
+  const [role = '', ...others] = lane.map((node) => roleBefore(moment, node, moment.prefix))
   if (others.length === 0) return role
   const isRegular = /[^sxyh]$/.test(role) && others.every((other) => other === role)
   const counted = count(lane.length, role)
   return isRegular && fits(counted, room) ? counted : count(lane.length, 'lane')
 }
 
-export function drawLanes(
-  sketch: Sketch,
-  { model, prefix, highlights, show }: Moment,
-  grid: Grid,
-): void {
+export function drawLanes(sketch: Sketch, moment: Moment, grid: Grid): void {
+  const { model, highlights, show } = moment
   const room = grid.left - MARGIN - 6
   grid.all.forEach((lane, i) => {
     const y = grid.y(2 * i)
@@ -53,7 +50,7 @@ export function drawLanes(
       sketch.line([grid.left, y + dy], [sketch.width - MARGIN, y + dy], {
         stroke: isThin ? 'line' : 'line-strong',
       })
-    const role = isThin || grid.isCompact ? '' : roleOf(lane, prefix, room)
+    const role = isThin || grid.isCompact ? '' : roleOf(lane, moment, room)
     const hasRole = role !== '' && fits(role, room)
     const matches = lane
       .filter((node) => show.cards === false || !model.cards.includes(node))

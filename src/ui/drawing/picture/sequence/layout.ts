@@ -2,7 +2,7 @@
 
 import { withExchanges } from '../../../../analysis/lesson/exchanges.ts'
 import { writeEndOf } from '../../../../analysis/lesson/lane-events.ts'
-import type { Item } from '../../../../analysis/lesson/model.ts'
+import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
 import { foldRepeats } from '../../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../../analysis/lesson/sorted.ts'
 import { count } from '../../../../analysis/wording/numbers.ts'
@@ -31,6 +31,7 @@ import type { Selection } from './groups.ts'
 import { historyLayout, type Scroll } from './history.ts'
 import { arrangeLanes, laneName } from './lanes.ts'
 import { withNamedWaits, withWaitsForTimeouts } from './named-waits.ts'
+import { roleBefore } from './roles.ts'
 import { type Fit, fitRounds } from './rounds.ts'
 import { sandboxLayout } from './sandbox-layout.ts'
 import { AXIS_HEIGHT, spaceByTime, type TimeAxis } from './time-axis.ts'
@@ -79,10 +80,14 @@ export function gridOf(moment: Moment, size: Size, items: readonly Item[], axis?
   const isUpright = model.stage !== undefined && size.height > 1.3 * size.width
   // In a sandbox, a role that a machine takes later must not move the lanes.
   const counted = show.mode === 'sandbox' ? 1 : 24
+  const rolesOf = (node: LessonNode): string[] => [
+    ...node.roles.slice(0, counted).map(({ text }) => text),
+    ...(show.plan ? [roleBefore(moment, node, model.trace.firstAt(show.plan.endNs + 1))] : []),
+  ]
   const roles =
     isNarrow || lanes.isCompact || show.sandbox?.typeSize
       ? []
-      : lanes.all.flatMap(([node]) => node?.roles.slice(0, counted).map(({ text }) => text) ?? [])
+      : lanes.all.flatMap(([node]) => (node ? rolesOf(node) : []))
   const names = Math.max(
     widest(lanes.all.map(laneName), isNarrow && !isUpright ? NOTE_TYPE : 16),
     widest(roles, NOTE_TYPE),
