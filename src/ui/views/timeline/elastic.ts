@@ -15,7 +15,7 @@ import type { Moment } from '../../drawing/picture/moment.ts'
 import { LONG } from '../../drawing/picture/sequence/timing.ts'
 import { textWidth } from '../../drawing/picture/text.ts'
 import { kindName } from './bursts.ts'
-import { formsOf, type Label } from './plot.ts'
+import { formsOf, type Label, TICK_GAP } from './plot.ts'
 import { LIKENESSES, repeatsAmong } from './repeats.ts'
 import { MOST_MESSAGES, type Row } from './rows.ts'
 import { lengthOf, ROOM_PER_FOLD } from './scale.ts'
@@ -155,6 +155,18 @@ function demandsOfValues(run: ElasticRun): Demand[] {
 }
 
 /**
+ * In a scenario, the start and the end of a partition have room for ticks of their own. Otherwise a partition that heals
+ * at 3 s, between events at 2 s and at 90 s, would end on the tick of the first.
+ */
+function demandsOfPartitions({ moment: { model, prefix, show }, range }: ElasticRun): Demand[] {
+  return (show.plan ? model.partitions : [])
+    .flatMap(({ at, end }) => [at, end])
+    .flatMap((record) => (record < prefix ? model.trace.time(record) : []))
+    .filter((time) => range.from < time && time <= range.to)
+    .map((time) => ({ from: time - 1, to: time, width: TICK_GAP + WIDTHS.gap }))
+}
+
+/**
  * Chooses the idle gaps whose lengths the axis names: the longest, one for each 190 px or part of that. A gap of at
  * most a tenth of the longest is not worth naming, so of 400, 100 and 12 ms, the last is left out.
  */
@@ -260,6 +272,7 @@ function spread(run: ElasticRun, chartWidth: number): Axis | undefined {
       items.filter(({ at }) => !repeats.has(at)),
     ),
     ...demandsOfValues(run),
+    ...demandsOfPartitions(run),
     ...demandsOfBars(run, (at) => repeats.has(latest(items, at + 1)?.at ?? -1)),
   ]
   const events = distinctAscending([range, ...demands].flatMap(({ from, to }) => [from, to]))

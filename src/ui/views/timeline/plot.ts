@@ -25,7 +25,7 @@ export const INDENT = 16
 export const AXIS_HEIGHT = 26
 export const LABEL_HEIGHT = 19
 const NOT_TO_SCALE = 'not to scale'
-const TICK_GAP = 70
+export const TICK_GAP = 70
 const CORNER_WIDTH = 86
 /** A narrower fold has no room for its torn edges. */
 const LEAST_FOLD = 24
