@@ -19,10 +19,11 @@ export interface HarmMark {
   readonly label: string
 }
 
-/** A message that a fault keeps from one of its receivers for a while. */
+/** A message that a fault keeps back. */
 export interface LateCopy {
   readonly at: RecordIndex
-  readonly host: EntityId
+  /** The receiver from which it is kept, unless it is kept from all. */
+  readonly host: EntityId | undefined
   /** `held` or `delayed`. */
   readonly word: string
 }
@@ -38,7 +39,7 @@ export interface FigurePlan {
   readonly heading: string
   /** The machines without a lane. */
   readonly omittedHosts: readonly EntityId[]
-  /** The first records of the messages that a fault strikes, or whose arrival does harm. Nothing hides or folds them. */
+  /** The first records of the messages that a fault strikes or whose arrival does harm, and the routine ones that a line waits for. Nothing hides or folds them. */
   readonly struck: readonly RecordIndex[]
   readonly late: readonly LateCopy[]
   readonly marks: readonly HarmMark[]

@@ -169,7 +169,12 @@ test('a violation of liveness stands under the final picture, and no earlier', a
 
 test('a skewed clock makes only a timestamp later, and idle gossip is not drawn', async () => {
   const [{ plan, messages }] = await planned(textOf('lww-skew'))
-  expect(messages.filter(plan.draws)).toHaveLength(2)
+  // A sends its cart to C in answer to C's own.
+  expect(messages.filter(plan.draws).map(({ label }) => label)).toEqual([
+    'CART(milk)',
+    'CART(empty)',
+    'CART(milk)',
+  ])
   expect(plan.note).toBe('Omitted: other periodic CART.')
   expect(await savedWords(textOf('lww-skew'))).toMatch(/keeps milk \(later timestamp: 561\sms\)/)
 })

@@ -21,6 +21,7 @@ import type { ActionName } from '../../../simulation/trace/outcomes.ts'
 import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { targetOf } from './instants.ts'
+import { awaitedAmong, requestsAmong } from './needed-messages.ts'
 import { endingOf, type FirstPicture, type PlannedRun } from './outcome.ts'
 import { describeValues } from './parameter-values.ts'
 import { wordsOf } from './phrase-words.ts'
@@ -113,8 +114,8 @@ const LATE_WORDS: Partial<Record<ActionName, string>> = { hold: 'held', delay: '
 const lateCopies = (model: LessonModel, all: readonly Item[], faults: Intervention[]): LateCopy[] =>
   faults.flatMap((fault) => {
     const [word, receiver] = [LATE_WORDS[fault.action], fault.target.split('@')[1]]
-    if (!word || !receiver) return []
-    const host = model.trace.find(receiver)
+    if (!word) return []
+    const host = receiver ? model.trace.find(receiver) : undefined
     return struckBy(model, all, [fault]).map(({ at }) => ({ at, host, word }))
   })
 
@@ -171,6 +172,46 @@ const hidingEntry = (
       machinesNamed(model, each).length === 0,
   )
 
+interface Choice extends Pick<FigurePlan, 'fromNs' | 'struck' | 'draws'> {
+  hiddenAs(item: Item): string | undefined
+  isPeriodic(item: Item): boolean
+  routineKindOf(item: Item): string | undefined
+}
+
+/** Nothing omits the `kept` messages. Only the setup and `hide` omit one that a line waits for, or the request of a reply. */
+function chooseMessages(
+  model: LessonModel,
+  parsed: ParsedText,
+  resolved: ResolvedRun,
+  kept: readonly Item[],
+  firstNs: number,
+): Choice {
+  const messages = model.unfolded.all.filter(({ type }) => type === 'message')
+  const needed = new Set(kept.map(({ at }) => at))
+  const hiddenAs = (item: Item): string | undefined =>
+    kept.some(({ at }) => at === item.at) ? undefined : hidingEntry(model, parsed.hidden, item)
+  const isPeriodic = ({ type, at }: Item): boolean =>
+    type === 'message' && !needed.has(at) && periodicOf(model).has(at)
+  const routineKindOf = ({ type, at }: Item): string | undefined =>
+    type === 'message' && !needed.has(at) ? model.values?.().routine.get(at) : undefined
+  const draws = (item: Item): boolean =>
+    hiddenAs(item) === undefined && !isPeriodic(item) && !routineKindOf(item)
+  const sentNs = ({ at }: Item): number => model.trace.time(at)
+  const setupNs = Math.min(firstNs, setupEndNs(parsed, resolved))
+  const mayDraw = (item: Item): boolean => !hiddenAs(item) && sentNs(item) >= setupNs
+
+  const awaited = awaitedAmong(model, messages, parsed, resolved).filter(mayDraw)
+  // Among its like, the one that a line waits for would be folded or summarised again.
+  const singled = awaited.filter((item) => !draws(item) || isOfBusyWork(model, item))
+  for (const { at } of awaited) needed.add(at)
+  const awaitedNs = Math.min(firstNs, ...awaited.map(sentNs))
+  const requests = requestsAmong(model, messages, awaitedNs, draws, mayDraw)
+  for (const { at } of requests) needed.add(at)
+  const fromNs = requests.reduce((ns, item) => Math.min(ns, sentNs(item)), awaitedNs)
+  const struck = distinct([...kept, ...singled]).map(({ at }) => at)
+  return { fromNs, struck, hiddenAs, isPeriodic, routineKindOf, draws }
+}
+
 /** `resolved` is what `text` has resolved to for this run. The user may since have added actions to the run. */
 export function figurePlan(
   document: ScenarioDocument,
@@ -190,20 +231,18 @@ export function figurePlan(
     ...struckBy(model, messages, faults),
     ...marks.flatMap((mark) => bringing(model, mark) ?? []),
   ])
-  const fromNs = Math.min(
+  const firstNs = Math.min(
     firstDrawnNs(parsed, resolved),
     ...added.map(({ time }) => time),
     ...[...kept, ...marks].map(({ at }) => trace.time(at)),
   )
-  const struck = kept.map(({ at }) => at)
-  const hiddenAs = (item: Item): string | undefined =>
-    struck.includes(item.at) ? undefined : hidingEntry(model, parsed.hidden, item)
-  const isPeriodic = ({ type, at }: Item): boolean =>
-    type === 'message' && !struck.includes(at) && periodicOf(model).has(at)
-  const routineKindOf = ({ type, at }: Item): string | undefined =>
-    type === 'message' && !struck.includes(at) ? model.values?.().routine.get(at) : undefined
-  const draws = (item: Item): boolean =>
-    hiddenAs(item) === undefined && !isPeriodic(item) && !routineKindOf(item)
+  const { fromNs, struck, hiddenAs, isPeriodic, routineKindOf, draws } = chooseMessages(
+    model,
+    parsed,
+    resolved,
+    kept,
+    firstNs,
+  )
 
   const inView = messages.filter(({ at }) => fromNs <= trace.time(at) && trace.time(at) <= endNs)
   const needed = [

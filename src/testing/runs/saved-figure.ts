@@ -1,0 +1,21 @@
+/** Draws the first run of a scenario's text for a test, as `sim draw` does. */
+import { TextMemory } from '../../many-runs/text/memory.ts'
+import { recordRun } from '../../many-runs/what-if/recorded-run.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { libraryDocument } from '../../scenario/registry/catalogue.ts'
+import { systemIn } from '../../scenario/text/parse.ts'
+import { scenarioFigure } from '../../ui/teaching/share/figure/scenario-figure.ts'
+import { resolvedText } from './resolved-text.ts'
+
+export async function savedFigure(text: string, memory = new TextMemory()) {
+  const document = libraryDocument(systemIn(text) ?? 'whole-system') as ScenarioDocument
+  const { runs, steps, problems } = await resolvedText(text, { memory })
+  const [resolved] = runs
+  if (!resolved) throw new Error(problems.join(' '))
+  // The runs that resolve a text have no figures of their own.
+  const run = await recordRun(document, resolved.inputs)
+  const cursor = { time: resolved.endNs, ordinal: -1 }
+  const source = { document, title: '', text, runs: [{ run, resolved, cursor }] }
+  const { panels } = await scenarioFigure({ ...source, hasMachines: false })
+  return { sketches: panels.map(({ sketch }) => sketch), run, resolved, steps }
+}
