@@ -111,7 +111,7 @@ function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): Less
   }))
   const chosen = ({ all }: Intervals<Item>): Intervals<Item> => {
     const items = among(all.filter(isDrawn), isShown).map((item) =>
-      withLateLabels(plan, withDiscards(model.trace, withoutGateway(model, item))),
+      withLateLabels(model.trace, plan, withDiscards(model.trace, withoutGateway(model, item))),
     )
     const marks = [...firstValues(model, items, first), ...valueMarks(model, harms)]
     const told = withoutToldCommands(model, withoutHiddenCommits(model, items))

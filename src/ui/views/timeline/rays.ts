@@ -97,7 +97,9 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
     const fate = hasEnded ? destiny : undefined
     const line = [along(from, to, shareAt(plot.range.from)), to] as const
     const lost = fate === 'cut off' ? fate : fate && arrival.lost
-    return [{ line, tip: along(from, to, reach), at: arrival.at, fate, lost, wait: [] }]
+    const isInFlight = !hasEnded && plot.moment.show.plan !== undefined
+    const tip = along(from, to, reach)
+    return [{ line, tip, at: arrival.at, isInFlight, fate, lost, wait: [] }]
   })
   // A held message stops short of its receiver. A protocol's are under way whenever its run ends, which needs no arrow.
   for (const node of model.setup.protocol ? [] : (item.underWayTo ?? [])) {
@@ -105,7 +107,8 @@ export function raysOf(plot: Plot, item: Item, rows: readonly Row[], { prefix, t
     if (!sender || !receiver || sender.y === receiver.y || sent < plot.range.from) continue
     const side = Math.sign(receiver.y - sender.y)
     const from: Point = [plot.x(sent), sender.y + side * edgeAt(sender, item.at, side)]
-    const tip: Point = [from[0], receiver.y - side * Math.min(SHORT, receiver.height * 0.4)]
+    const short = Math.min(edgeAt(receiver, item.at, -side) + 2 * SHORT, receiver.height * 0.4)
+    const tip: Point = [from[0], receiver.y - side * short]
     const fate = { fate: undefined, lost: undefined, isInFlight: true }
     rays.push({ line: [from, tip], tip, at: NONE, ...fate, wait: [] })
   }

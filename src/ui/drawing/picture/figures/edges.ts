@@ -1,5 +1,7 @@
 /** Labelled arrows between boxes. They curve around other boxes and around each other. */
+import { scaleLinear } from 'd3-scale'
 import type { Edge } from '../../../../analysis/lesson/figure.ts'
+import { sum } from '../../../../base/arithmetic.ts'
 import { drawFailure } from '../failures.ts'
 import {
   along,
@@ -52,6 +54,15 @@ const sampled = (at: (t: number) => Point, from = 0, to = 1): Point[] =>
   Array.from({ length: POINTS }, (_, i) => at(from + ((to - from) * i) / (POINTS - 1)))
 
 export const straight = (from: Point, to: Point): Point[] => sampled((t) => along(from, to, t))
+
+/** Straight lines through the corners. Each is one of the route's points, and those lie about equally far apart. */
+export function throughCorners(corners: readonly Point[]): Point[] {
+  const lengths = corners.map((corner, i) => distanceTo([corners[i - 1] ?? corner], corner))
+  const spare = Math.max(0, POINTS - corners.length) / sum(lengths)
+  const indexes = corners.map((_, i) => i + Math.round(spare * sum(lengths.slice(0, i + 1))))
+  const scale = scaleLinear<Point>(indexes, corners)
+  return Array.from({ length: POINTS }, (_, i): Point => [...scale(i)])
+}
 
 function covers({ box, radius }: Placed, [x, y]: Point, margin: number): boolean {
   const dx = Math.max(0, box.x + radius - x, x - (box.x + box.width - radius))

@@ -15,6 +15,7 @@ import {
   TEXT,
 } from './boxes.ts'
 import { drawRoutes, labelRoutes, type Placed, routesOf, straight } from './edges.ts'
+import { aroundEvents } from './event-detours.ts'
 import { timeScaleOfEvents } from './event-instants.ts'
 import { type Canvas, drawRowLabel } from './parts.ts'
 
@@ -206,9 +207,9 @@ function drawRun(
     const short = message.moving || message.cut ? 0 : Math.sign(source.lane - goal) * gap
     const tip: Point = [Math.min(right, reach), y(goal) + short]
     nodes.set(`tip ${i}`, { name: `${lane}, not arrived`, box: boxAround(tip, 1, 1), radius: 0 })
-    return { bend: 0, ...message, to: `tip ${i}` }
+    return { bend: 0, ...canvas.live.withLateLabel(message), to: `tip ${i}` }
   })
-  const routes = routesOf(canvas, nodes, edges)
+  const routes = routesOf(canvas, nodes, edges).map((route) => aroundEvents(route, nodes))
   drawRoutes(canvas, routes)
   for (const each of events) drawEvent(canvas, figure, each)
   const boxes = events.map(({ box }) => box)

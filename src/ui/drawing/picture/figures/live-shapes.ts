@@ -96,6 +96,17 @@ export class LiveShapes {
     if (edge.live) this.arrows.set(edge, { points })
   }
 
+  /** In a scenario, an arrow without a label says that a fault keeps its message back, and from whom. */
+  withLateLabel(edge: Edge): Edge {
+    const { live, moving, label } = edge
+    if (!live || !moving || label) return edge
+    const { to } = live.arrival
+    const late = this.moment.show.plan?.late.find(
+      ({ at, host = to.host }) => at === live.item.at && host === to.host,
+    )
+    return late ? { ...edge, label: `${late.word} for ${to.name}` } : edge
+  }
+
   placeLabel(edge: Edge, label: Box): void {
     const arrow = this.arrows.get(edge)
     if (arrow) arrow.label = label

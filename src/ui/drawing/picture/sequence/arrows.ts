@@ -7,17 +7,21 @@ import {
   sideOf,
 } from '../../../../analysis/lesson/cable.ts'
 import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'
 import {
   along,
   type Box,
   boxAround,
+  centreOf,
+  growBox,
   overlap,
   type Point,
   pathThrough,
   type Sketch,
 } from '../sketch.ts'
+import { stretchesIn } from '../stage/routes.ts'
 import { NOTE_TYPE, textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { crosses, type Grid, type Line, laneY, pointAt, type Slot } from './grid.ts'
@@ -44,7 +48,11 @@ export interface Ray {
 export const SHORTEST_ARROW = 12
 const CUT_SHORT = 'cut short'
 const SIGN_WIDTH = 18
+/** Thin enough for the words over it to be read. */
+const PASSING_WEIGHT = 1.5
 const WAIT_OFFSET = 19
+/** It keeps the dot at an arrow's tip clear of the marks on its receiver's lane. */
+const UNDER_WAY_OFFSET = 26
 /** Steeper than any arrow that arrives, so that it stays clear of its fan. */
 const UNDER_WAY_SLANT = 4
 
@@ -90,8 +98,10 @@ export function endOf(
         : undefined
   const lane = beyond ?? grid.laneOf(arrival.to)
   const [y, side] = [grid.y(2 * lane), Math.sign(own - lane)]
-  if (!fate) return y
   const half = Math.abs(y - grid.y(2 * lane + side))
+  // A scenario's figure ends at its last event. A message that reached the lane there would look delivered.
+  const staysUnderWay = moment.show.plan && arrival.at === NONE
+  if (!fate) return staysUnderWay ? y + side * Math.min(UNDER_WAY_OFFSET, half) : y
   const short =
     beyond !== undefined ? half + Math.min(11, half / 4) : fate === 'refused' ? 8 : 0.4 * half
   return y + side * short
@@ -162,15 +172,17 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
 
 export const pathOf = ({ line, tip, wait }: Ray): string => pathThrough(line[0], tip, ...wait)
 
+const strokeOf = ({ tone }: Item): string => (tone === 'muted' ? 'edge' : TONES[tone].stroke)
+
 export function drawRay(
   sketch: Sketch,
-  { tone, dashed }: Item,
+  item: Item,
   ray: Ray,
   weight: number,
   headLength?: number,
 ): void {
   const { line, tip, lost, wait } = ray
-  const stroke = tone === 'muted' ? 'edge' : TONES[tone].stroke
+  const [{ tone, dashed }, stroke] = [item, strokeOf(item)]
   const [corner, end] = wait
   for (const at of [ray.at, ...(ray.twins ?? [])]) sketch.tips.set(at, tip)
   if (!lost && !corner && !ray.isInFlight)
@@ -182,6 +194,16 @@ export function drawRay(
   sketch.line(tip, corner, { stroke, weight: 1.5, dashed: true })
   sketch.rect(boxAround(tip, 7, 7), { stroke, fill: 'surface' }, 4)
   if (end) sketch.arrow(corner, end, tone, { weight })
+}
+
+/** Draws the arrows that pass a lane again, over a box on it. Behind it, one arrow would look like two that meet there. */
+export function drawPassing(sketch: Sketch, item: Item, rays: readonly Ray[], box: Box): void {
+  for (const { line, tip } of rays) {
+    if (!crosses([line[0], tip], centreOf(box)[1])) continue
+    const paint = { stroke: strokeOf(item), weight: PASSING_WEIGHT, dashed: item.dashed }
+    for (const stretch of stretchesIn([line[0], tip], growBox(box, 1)))
+      sketch.path(pathThrough(...stretch), paint)
+  }
 }
 
 /** A dashed arrow that stops short of each receiver that the message does not reach before the run ends. */

@@ -11,6 +11,7 @@ import { textWidth } from '../text.ts'
 import { inkOf, TONES } from '../tones.ts'
 import {
   drawFailures,
+  drawPassing,
   drawRay,
   drawStops,
   drawUnderWay,
@@ -123,7 +124,13 @@ const spaceAfterDelivered = ({ box, rays }: Placed): Box[] =>
     ? [{ ...box, x: box.x + box.width, width: box.height }]
     : []
 
-function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: number): void {
+function drawLabel(
+  sketch: Sketch,
+  layout: Layout,
+  placed: Placed,
+  prefix: number,
+  passing: readonly Placed[],
+): void {
   const { ahead, item, lit, rays, isContext } = placed
   const box = ahead ?? placed.box
   if (!box) return
@@ -143,6 +150,7 @@ function drawLabel(sketch: Sketch, layout: Layout, placed: Placed, prefix: numbe
   } else if (item.type === 'span' || placed.write)
     sketch.rect(growBox(box, -4), { fill: TONES[item.tone].fill })
   else sketch.chip(box, '', item.tone, lit)
+  if (isChip) for (const each of passing) drawPassing(sketch, each.item, each.rays, box)
   for (const [i, line] of lines.entries())
     sketch.text([changes ? box.x + 6 : x, y + (i - (lines.length - 1) / 2) * (size + 1)], line, {
       size,
@@ -328,7 +336,7 @@ export function drawItems(
   const repeated = brackets.filter((each) => roundsOf(each, until) > 1)
   for (const { box } of repeated) drawBracket(sketch, box)
   drawEach((each) => {
-    drawLabel(sketch, layout, each, prefix)
+    drawLabel(sketch, layout, each, prefix, moment.show.plan ? shown : [])
     addTarget(sketch, moment, layout, each)
   })
   drawLateLabels(sketch, layout, prefix, playhead)

@@ -56,7 +56,13 @@ export function clearEnd(bands: Room, entry: Entry, index: number): number {
 }
 
 /** On the arrow where nothing else is, or else in the room that is kept before its end. */
-function placeOf(slot: Slot, line: Line, label: string, layout: Layout, taken: Box[]): Box {
+function placeOf(
+  slot: Slot,
+  line: Line,
+  { to: receiver, label = '' }: Slot['item']['arrivals'][number],
+  layout: Layout,
+  taken: Box[],
+): Box {
   const { slots, grid, textSize } = layout
   const [[from, to], width, height] = [line, labelWidth(label, textSize), textSize + 5]
   const others = slots
@@ -69,7 +75,7 @@ function placeOf(slot: Slot, line: Line, label: string, layout: Layout, taken: B
     isFree(box, slot, slots, { ...grid, reserved: [...taken, ...near] }) &&
     grid.all.every((_, lane) => Math.abs(grid.y(2 * lane) - y) > height + 2) &&
     !others.some((each) => crosses(each, y) && touches(box, each))
-  const y = to[1] + (Math.sign(from[1] - to[1]) * grid.pitch) / 2
+  const y = laneY(grid, receiver) + (Math.sign(from[1] - to[1]) * grid.pitch) / 2
   const kept = boxAround([to[0] - width / 2, y], width, height)
   return placesAlong(line, label, textSize).find((box) => isClear(box)) ?? kept
 }
@@ -85,7 +91,7 @@ export function drawLateLabels(sketch: Sketch, layout: Layout, prefix: number, x
         [slot.x, laneY(grid, slot.item.node)],
         [slot.endXs[i] ?? slot.x, grid.endOf(slot.item, arrival)],
       ]
-      const box = placeOf(slot, line, arrival.label, layout, taken)
+      const box = placeOf(slot, line, arrival, layout, taken)
       taken.push(box)
       if (arrival.at < prefix || centreOf(box)[0] <= x)
         sketch.label(box, arrival.label, slot.item.tone)

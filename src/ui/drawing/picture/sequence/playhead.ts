@@ -1,6 +1,7 @@
 /** Where the cursor stands in the sequence diagram. Arrows in flight end there. */
 import { clamp } from '../../../../base/arithmetic.ts'
 import { countWhile } from '../../../../base/search.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import type { Moment } from '../moment.ts'
 import { SHORTEST_BAR, type Tick } from './grid.ts'
 import type { Layout } from './layout.ts'
@@ -18,7 +19,11 @@ function xAfter({ x, reach }: Tick, { slots }: Layout, prefix: number): number {
   return Math.min(Math.max(x, reach + CLEARANCE), x + HEAD_START * (Math.min(...ends) - x))
 }
 
-export function playheadOf({ prefix, time }: Moment, layout: Layout): number {
+/** Whether a multicast's copy that a fault keeps back never arrives in the diagram. Its label has room before the end of its arrow. */
+const hasKeptMessage = ({ slots }: Layout): boolean =>
+  slots.some(({ item }) => item.arrivals.some(({ at, label }) => label && at === NONE))
+
+export function playheadOf({ prefix, time, show }: Moment, layout: Layout): number {
   const { ticks, width, grid, axis } = layout
   if (axis) return Math.min(xAtTime(axis, grid, time), grid.left + grid.width)
   const passed = countWhile(ticks, ({ at }) => at < prefix)
@@ -29,7 +34,10 @@ export function playheadOf({ prefix, time }: Moment, layout: Layout): number {
     return wait.x + clamp((time - since) / (wait.endTime - since), 0, 1) * wait.width
   }
   if (last?.isClosing && !next) return last.x + SHORTEST_BAR
-  if (!last || !next) return grid.left + (last ? width : 0) + CLEARANCE
+  // A scenario's final picture draws all of that arrow, or it would not say that the message is held.
+  const isWhole =
+    show.plan && time >= show.plan.endNs && next?.at === NONE && hasKeptMessage(layout)
+  if (!last || !next || isWhole) return grid.left + (last ? width : 0) + CLEARANCE
   const [from, to] = [grid.timeOf(last.at), grid.timeOf(next.at)]
   const share = to > from ? clamp((time - from) / (to - from), 0, 1) : 0
   const start = xAfter(last, layout, prefix)

@@ -62,7 +62,7 @@ const drawnModel = cached((plan: FigurePlan) =>
     })
     const all = [
       ...itemsInView(model, plan).map((item) =>
-        withLateLabels(plan, withDiscards(model.trace, item)),
+        withLateLabels(model.trace, plan, withDiscards(model.trace, item)),
       ),
       ...[...forcedTimeouts(model), ...failedOperations(model)].filter(
         ({ at }) => model.trace.time(at) >= plan.fromNs,

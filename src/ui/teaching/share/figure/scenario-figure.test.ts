@@ -1,0 +1,112 @@
+// A saved figure's arrows, lanes and ticks say what is so in its run.
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { savedFigure } from '../../../../testing/runs/saved-figure.ts'
+import { centreOf, cornersOf, distanceToLine } from '../../../drawing/picture/sketch.ts'
+
+async function chartOf(text) {
+  const { sketches } = await savedFigure(text)
+  const sketch = sketches.find(({ lanes, rows }) => lanes.length + rows.length > 0)
+  const texts = sketch.shapes.filter(({ type }) => type === 'text')
+  const words = texts.map(({ text }) => text.replace(/\s/g, ' ')).join(' ')
+  const { slots } = sketch.drawn.find(({ type }) => type === 'diagram') ?? {}
+  return { sketch, texts, words, slots }
+}
+
+test.each([
+  ['primary-backup\nset replication=asynchronous\nC1 write 1\nhold FORWARD\nC2 read', '(held)'],
+  ['lost-reply\nA add 5\nhold REPLY\nwait 5 ms', 'REPLY 105 (held)'],
+  ['lost-reply\nA add 5\ndelay REPLY by 50 ms\nwait 5 ms', 'REPLY 105 (delayed)'],
+  ['causal-multicast\nP1 multicast q\nhold q to P3\nP2 multicast a', 'held: q'],
+])(
+  'in %j, the message that has not arrived ends between lanes, and says why',
+  async (text, why) => {
+    const { sketch, words, slots } = await chartOf(`system ${text}`)
+    const tips = slots.flatMap(({ rays }) =>
+      rays.filter((ray) => ray.isInFlight).map(({ tip }) => tip),
+    )
+    expect(tips).toHaveLength(1)
+    for (const { y } of sketch.lanes) expect(Math.abs(y - tips[0][1])).toBeGreaterThan(8)
+    expect(words).toContain(why)
+  },
+)
+
+test.each([
+  ['whole-system\nW1 echo 1 > a\nhold COMMIT\nwait 20 ms', 'COMMIT (held)'],
+  ['whole-system\nW1 group join g P1 P2\nW1 group send g hi\nhold SEND to P2', '(held for P2)'],
+  ['lamport-clocks\nP1 send P3\nhold Tm\nP2 send P1', 'held for P3'],
+])('the chart of %j says that a message is held', async (text, why) => {
+  expect((await chartOf(`system ${text}`)).words).toContain(why)
+})
+
+test('an arrow of a space-time diagram passes no event', async () => {
+  const { sketch } = await chartOf(`system lamport-clocks
+P1 send P3
+hold Tm from P1 to P3
+P1 send P2
+P2 send P3
+P2 send P1
+release Tm`)
+  const shafts = sketch.shapes
+    .filter(({ id, d }) => /^(edge|message) /.test(id ?? '') && d && !d.endsWith('Z'))
+    .flatMap(({ d }) => cornersOf(d))
+  expect(shafts).toHaveLength(4)
+  const lines = shafts.flatMap((points) => points.slice(1).map((to, i) => [points[i], to]))
+  for (const { id, box } of sketch.laneEvents) {
+    const touching = lines.filter((line) => distanceToLine(line, centreOf(box)) < box.height / 2)
+    expect(touching, id).toEqual([])
+  }
+})
+
+test('an arrow that passes the label of a bar is drawn in front of it', async () => {
+  const text = readFileSync('src/scenario/examples/answer-before-question.txt', 'utf8')
+  const { sketch, slots } = await chartOf(text)
+  const [, passed, receiver] = sketch.lanes
+  const question = slots.find(({ item }) => item.type === 'message')
+  const { line } = question.rays.find(({ tip }) => tip[1] === receiver.y)
+  const cover = sketch.shapes.findLastIndex(
+    ({ type, box }) => type === 'rect' && Math.abs(centreOf(box)[1] - passed.y) < 1,
+  )
+  const isOnArrow = (point) => distanceToLine(line, point) < 0.5
+  const isAcross = ([from, to]) => (from[1] - passed.y) * (to[1] - passed.y) < 0
+  const later = sketch.shapes.slice(cover).flatMap(({ d }) => cornersOf(d))
+  expect(later.filter((points) => points.every(isOnArrow) && isAcross(points))).toHaveLength(1)
+})
+
+test('a lane admits the deliveries that it does not name', async () => {
+  const lines = ['a', 'b', 'c'].map((text) => `P1 multicast ${text}`).join('\n')
+  const { words } = await chartOf(`system causal-multicast\n${lines}`)
+  expect(words.match(/delivered …, b, c/g)).toHaveLength(3)
+  expect(words).toContain('delivered a, b')
+})
+
+test('a lane has the role with which the figure begins, and admits a change', async () => {
+  const rolesIn = async (lines) =>
+    (await chartOf(`system ordered-multicast\nset replicas=3 ordering=pb\n${lines}`)).sketch.drawn
+      .filter(({ type }) => type === 'lane')
+      .map(({ role }) => role)
+  expect(await rolesIn('R2 send')).toEqual(['sequencer', 'member', 'member'])
+  expect((await rolesIn('isolate R3\nR2 send\nheal\nR2 send'))[0]).toBe('sequencer at first')
+})
+
+test('a partition begins and ends on its own ticks', async () => {
+  const { sketch, texts } = await chartOf(`system whole-system
+50 ms W1 sleep 20
+300 ms isolate F1
+400 ms W2 echo 5 > n; cat n
+2 s W1 ^C
+3 s heal
+90 s W2 cat n`)
+  const { box } = sketch.shapes.find(({ fill, radius }) => fill === 'loss-tint' && radius === 0)
+  const ticksAt = (x) =>
+    texts.filter(({ at, text }) => /^[\d.]+\sm?s$/.test(text) && Math.abs(at[0] - x) < 5)
+  const ticks = [box.x, box.x + box.width].flatMap(ticksAt).map(({ text }) => text)
+  expect(ticks).toEqual(['300 ms', '3.00 s'])
+})
+
+test('an author can hide a message that a line waits for, even if its reply is drawn', async () => {
+  const lines = 'set servers=3\nS2 write 4\nwait until S1 receives heartbeat'
+  expect((await chartOf(`system raft-log\n${lines}`)).words).toContain('heartbeat')
+  const { words } = await chartOf(`system raft-log\nhide heartbeat\n${lines}`)
+  expect(words).not.toContain('heartbeat')
+})
