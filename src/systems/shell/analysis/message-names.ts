@@ -11,6 +11,7 @@ import { cached, hostName, labelOf, NONE, recordsOf } from '../../../analysis/ap
 import { stagedBy } from './deletions.ts'
 import { Code } from './message-codes.ts'
 import { groupCallsOf } from './named-groups.ts'
+import { nameIn } from './request-names.ts'
 
 /** By request code: the request's name, and its reply's. */
 const NAMES: Readonly<Record<number, readonly [string, string?]>> = {
@@ -87,13 +88,18 @@ function migratedDataNamer({ trace }: LessonRun): (packet: Packet) => string {
 const codeOf = (packet: Packet): number => packet.field('code') & 0xffff
 
 /** The answer to a READ has no name. Its packet's text is the version, such as `v2`. */
-function replyFields(reply: Packet, request: Packet | undefined, name?: string): MessageFields {
+function replyFields(
+  run: LessonRun,
+  reply: Packet,
+  request: Packet | undefined,
+  name?: string,
+): MessageFields {
   const { text, code } = reply
   if (codeOf(reply) === Code.failed)
     return { name: text === 'missing' ? 'NO FILE' : text.toUpperCase() }
   if (codeOf(reply) === Code.moreSpace) return { name: 'TOO LARGE' }
   if (request && codeOf(request) === Code.readEntry && text)
-    return { name: '', subject: request.text, version: Number(text.slice(1)) }
+    return { name: '', subject: nameIn(run, request), version: Number(text.slice(1)) }
   return { name: name ?? (text || code.toUpperCase()) }
 }
 
@@ -141,7 +147,7 @@ export const messageNamer = cached((lesson: Lesson) => {
     if (type === 'DATA') return request === Code.readyForPages ? { name: migrated(packet) } : null
     if (type === 'REPLY') {
       if (packet.sent > (answered.get(exchange) ?? NONE) && packet.isRetransmission) return null
-      return replyFields(packet, asked, names[1])
+      return replyFields(lesson, packet, asked, names[1])
     }
     if (request === Code.inquire && packet.isRetransmission) return null
     if (
@@ -154,6 +160,7 @@ export const messageNamer = cached((lesson: Lesson) => {
     const [name] = names
     if (multicast) return { name, value: text.trim() }
     if (/^[\d ]*$/.test(text)) return { name }
-    return { name, subject: text, note: change?.others ? ` and ${change.others} more` : '' }
+    const note = change?.others ? ` and ${change.others} more` : ''
+    return { name, subject: nameIn(lesson, packet), note }
   })
 })
