@@ -59,7 +59,7 @@ test('a text without a system line has the lesson’s values, and its lines stay
   expect(inputs.parameters).toEqual({ pool: 2 })
   expect(inputs.interventions.map(formatIntervention)).toEqual([
     '0ns:type:W1:',
-    '200ms:type:W1:echo “a” # mine',
+    '200ms:type:W1:echo “a”',
     '300ms:crash:F1',
     '400ms:reboot:F1',
     '500ms:slow:P2=10',

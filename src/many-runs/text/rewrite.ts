@@ -30,15 +30,12 @@ export interface WriteOptions extends Pick<ResolveOptions, 'memory' | 'beforeRun
 /** Finding a plain line takes a few runs, so a longer session is written with its instants. */
 const PLAIN_LINES_MAX = 30
 
-/** A timed line for a shell has no comment, so that goes above it. */
-function rowsOf({ rows, step }: Piece, choice: Choice, isShell: boolean): string[] {
+function rowsOf({ rows, step }: Piece, choice: Choice): string[] {
   const words = choice.at(-1) ?? ''
   if (!step) return [...choice]
   if (words === step.line.text) return [...rows]
   const line = step.isSetup ? `setup ${words}` : words
-  const { comment } = step.line
-  const own = isShell && comment ? [comment, line] : [reworded(step.line, line)]
-  return [...choice.slice(0, -1), ...own, ...rows.slice(1)]
+  return [...choice.slice(0, -1), reworded(step.line, line), ...rows.slice(1)]
 }
 
 interface Edit {
@@ -82,7 +79,7 @@ async function editedRows(task: Task, { runs, system }: Placer, edit: Edit): Pro
     const found = !run && piece.isNew ? undefined : await writer.write(move, later)
     const choice = found ?? [timedLine(system, move.action)]
     if (!found) writer.keep(choice.join(), move)
-    rows.push(...rowsOf(piece, choice, isShell))
+    rows.push(...rowsOf(piece, choice))
   }
   return rows
 }

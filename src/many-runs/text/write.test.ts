@@ -142,7 +142,7 @@ test('a comment never becomes part of a shell’s timed line', async () => {
   const shell = 'system whole-system\nW1 echo 1 > a\nW1 cat a # secret\n'
   const move = changing(2, (action) => ({ ...action, time: action.time + 1e9 }))
   const { text, inputs, now } = await edited(shell, move)
-  expect(text).toMatch(/\n# secret\n[\d.]+ s W1 cat a\n/)
+  expect(text).toMatch(/\n[\d.]+ s W1 cat a # secret\n/)
   expect(now.interventions).toEqual(inputs.interventions)
 })
 

@@ -80,10 +80,18 @@ test('values may have commas and spaces between them', () => {
   ])
 })
 
-test('comments are removed, but a quoted # and that of a timed shell line stay', () => {
+test('comments are removed, but a quoted # stays', () => {
   const lines = ['# a', 'title T # b', 'W1 echo "1 # 2" 😀 # c', '5 ms W1 ls # d', 'drop # e', '']
   expect(withoutComments(lines.join('\n'), true)).toBe(
-    'title T\nW1 echo "1 # 2" 😀\n5 ms W1 ls # d\ndrop\n',
+    'title T\nW1 echo "1 # 2" 😀\n5 ms W1 ls\ndrop\n',
   )
   expect(withoutComments("system x\n5 ms A put it's # don't")).toBe("system x\n5 ms A put it's")
 })
+
+test.each(['W1 ', 'setup 5 ms W1 ', '5 W1 ', '5ms:type:W1:', '5ms:call:A:'])(
+  'a line that begins with “%s” takes a comment',
+  (start) => {
+    const line = `${start}echo "1 # 2"`
+    expect(withoutComments(`${line} # It's private.`)).toBe(line)
+  },
+)

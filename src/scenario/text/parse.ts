@@ -61,13 +61,13 @@ const EXACT = /^([\d.]+\s*[nuµμm]?s)(?:\.\d+)?\s*:\s*([a-z-]+)\s*:/i
 function readExact(reader: LineReader): Statement | string | undefined {
   const [, when = '', action = ''] = EXACT.exec(reader.rest) ?? []
   if (!Object.hasOwn(ACTION_TABLE, action.toLowerCase())) return undefined
-  if (!/^(type|call)$/i.test(action)) takeComment(reader, false)
+  takeComment(reader, /^(type|call)$/i.test(action))
   const [start, text] = [readDuration(when), reader.rest]
   reader.take(/^([^:]*):([^:]*)/, 'number', 'keyword')
   return typeof start === 'string' ? start : { start, isSetup: false, act: { kind: 'exact', text } }
 }
 
-function readStep(reader: LineReader, { isShell, names, headings }: Context): Statement | string {
+function readStep(reader: LineReader, { names, headings }: Context): Statement | string {
   const isMachine = (): boolean => names.includes(reader.word)
   const takes = (word: string): boolean =>
     reader.word === word && !isMachine() && reader.takeWord('keyword') !== ''
@@ -79,8 +79,7 @@ function readStep(reader: LineReader, { isShell, names, headings }: Context): St
   const isSetup = takes('setup') || isSetupFirst
   const isOperation =
     isMachine() || !(faultNamed(reader.word) || ['wait', 'release'].includes(reader.word))
-  const keepsComment = isShell && when !== undefined && isOperation && reader.rest[0] !== '#'
-  if (!keepsComment) takeComment(reader, isOperation)
+  takeComment(reader, isOperation)
   const start = when === undefined ? (isMeanwhile ? 'meanwhile' : 'plain') : readDuration(when)
   if (when !== undefined && typeof start === 'string') return start
   // Lines that are copied with their numbers must not be read as timed ones.
@@ -153,7 +152,7 @@ function namesGivenIn(text: string): string[] {
 
 const joined = (before: string, words: string): string => `${before} ${words}`.trimStart()
 
-/** `isShell` says whether the system has a shell, in which a timed line keeps its `#`. Without a `system` line, it has. */
+/** `isShell` says whether the system has a shell. Without a `system` line, it has. */
 export function parseText(text: string, isShell = systemIn(text) === undefined): ParsedText {
   const context: Context = { isShell, names: namesGivenIn(text), headings: {} }
   const [lines, steps, hidden, problems]: [TextLine[], Step[], string[], TextProblem[]] = [

@@ -140,7 +140,9 @@ test('the walks have taken every action', () => {
 test.each([
   ['lost-reply', 'A add 5'],
   ['whole-system', 'W1 pwd'],
-])('a scenario in %s keeps its comments and unfinished lines from students', async (id, line) => {
+  ['whole-system', '500 ms W1 pwd'],
+  ['whole-system', '900ms:type:W1:pwd'],
+])('a scenario in %s with “%s” keeps its comments and unfinished lines from students', async (id, line) => {
   const tab = teacherTab()
   const text = `# SECRETabove\ntitle T # SECRETtitle\nsystem ${id}\n${line} # SECRETline\ncaption C # SECRETcaption`
   const written = await resolved(text)
