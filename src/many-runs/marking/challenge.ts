@@ -6,8 +6,8 @@ import { formatIntervention } from '../../sharing/links/interventions.ts'
 import { USUAL_VIEW } from '../../sharing/links/state.ts'
 import { findFormerRun } from '../../sharing/upgrade/former-opening.ts'
 import { withFormerVerdict } from '../../sharing/upgrade/former-verdict.ts'
-import { startOf, type Verdict } from '../search/results/challenge.ts'
-import { type AssignmentKind, type Judgement, sentenceOf } from './assignment.ts'
+import { type AttemptQuestion, startOf, type Verdict } from '../search/results/challenge.ts'
+import { type AssignmentKind, type Judgement, type Simulator, sentenceOf } from './assignment.ts'
 
 export function reasonOf({ met, goalReached, problems, conditions }: Verdict): string {
   if (met) return 'The goal is reached within the rules.'
@@ -20,7 +20,19 @@ export function reasonOf({ met, goalReached, problems, conditions }: Verdict): s
   return [outcome, ...problems, ...unmet].join(' ')
 }
 
-type Outcome = Pick<Judgement, 'met' | 'faultsUsed' | 'reason'>
+const NEEDS_NO_ACTION = 'With this answer’s seed, the goal is reached without any fault or command.'
+
+/** Whether the run is a solution even without its faults and commands. With a budget of no faults, that is the task. */
+export async function needsNoAction(
+  simulator: Simulator,
+  { document, challenge, inputs }: AttemptQuestion,
+): Promise<boolean> {
+  if (challenge.budget.faults === 0) return false
+  const untouched = { ...inputs, interventions: [] }
+  return (await simulator.judgeAttempt({ document, challenge, inputs: untouched })).met
+}
+
+type Outcome = Pick<Judgement, 'met' | 'faultsUsed' | 'reason' | 'doubt'>
 
 const outcomeOf = (verdict: Verdict): Outcome => ({
   met: verdict.met,
@@ -66,11 +78,16 @@ export const challengeAssignment: AssignmentKind = (teacher, document) => {
       const run = { ...source, inputs, cursor: student.cursor, selection: null, view: USUAL_VIEW }
       const outcomeIn = (its: ScenarioDocument): Promise<Outcome> =>
         simulator.judgeAttempt({ document: its, challenge, inputs }).then(outcomeOf)
+      const ownOutcome = async (): Promise<Outcome> => {
+        const own = await outcomeIn(document)
+        const isIdle = own.met && (await needsNoAction(simulator, { document, challenge, inputs }))
+        return isIdle ? { ...own, doubt: NEEDS_NO_ACTION } : own
+      }
       const former = await findFormerRun(student, document)
       const asShown = former && (await outcomeIn(former.document).catch(() => null))
-      if (!former || !asShown) return { ...(await outcomeIn(document)), solution, run }
+      if (!former || !asShown) return { ...(await ownOutcome()), solution, run }
       // A fault may name a machine that only the former run has.
-      const outcome = await outcomeIn(document).catch((error: unknown) => ({
+      const outcome = await ownOutcome().catch((error: unknown) => ({
         ...asShown,
         met: false,
         reason: `This solution cannot be run with your parameters: ${sentenceOf(error)}`,
