@@ -20,7 +20,7 @@ import { VerdictBox } from '../../lesson/challenge/challenge-pane.tsx'
 import { useApp } from '../../store/context.ts'
 import { GoalFields } from './goal-fields.tsx'
 import { whyNotReached } from './goals.ts'
-import { budgetFor } from './new-challenge.ts'
+import { budgetFor, withBudget } from './new-challenge.ts'
 
 interface Props {
   readonly challenge: AnnotatedChallenge
@@ -46,7 +46,7 @@ export function ChallengeForm({ challenge, onChange }: Props): ReactElement {
         label="Number of faults allowed"
         value={challenge.faults}
         most={LIMITS.interventions}
-        onChange={(faults) => edit({ faults })}
+        onChange={(faults) => onChange(withBudget(challenge, { faults }))}
       />
       <details className="drawer">
         <summary>
@@ -141,7 +141,7 @@ function Trial({ challenge, onChange }: Props): ReactElement | null {
       ) : null}
       <VerdictBox document={document} challenge={trial} explain={whyNotReached} />
       {budgetProblems(trial, faults).length > 0 ? (
-        <Button look="line" onClick={() => onChange({ ...challenge, ...budgetFor(faults) })}>
+        <Button look="line" onClick={() => onChange(withBudget(challenge, budgetFor(faults)))}>
           Allow my faults
         </Button>
       ) : null}

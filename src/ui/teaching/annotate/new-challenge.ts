@@ -14,11 +14,21 @@ export function budgetFor(
   return { faults: faultsUsed(faults), actions: [...new Set(faults.map(({ action }) => action))] }
 }
 
+/** Another seed may reach the goal by itself, so the seed is fixed. With a budget of no faults, finding a seed is the task. */
+export function withBudget(
+  challenge: AnnotatedChallenge,
+  budget: Pick<AnnotatedChallenge, 'faults'> & Partial<Pick<AnnotatedChallenge, 'actions'>>,
+): AnnotatedChallenge {
+  const hasFaults = budget.faults > 0
+  const isSameTask = hasFaults === challenge.faults > 0
+  return { ...challenge, ...budget, ...(!isSameTask && { fixesSeed: hasFaults }) }
+}
+
 /** If the teacher has injected faults, they are taken for the solution. */
 export function newChallenge({ document, inputs, run }: AppState): AnnotatedChallenge {
   const { options, values } = metricChoices(document?.metrics, run?.summary?.metrics)
   const metric = options[0]?.[0] ?? 'none'
-  const blank = { purpose: 'credit', goal: '', hint: '', metric, is: '=' } as const
+  const blank = { purpose: 'credit', goal: '', hint: '', metric, is: '=', fixesSeed: true } as const
   const faults = inputs?.interventions.filter((what) => !isTyped(what)) ?? []
   if (faults.length === 0) return { ...blank, value: '', faults: 1, actions: ['lose', 'crash'] }
   const solved = { ...blank, value: typedValue(values[metric]), ...budgetFor(faults) }

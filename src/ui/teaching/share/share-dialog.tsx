@@ -16,6 +16,7 @@ import { isAtTakeaway } from '../../store/modes/mode.ts'
 import { offersTitle } from '../../store/own-scenario.ts'
 import { isAuthorsChallenge } from '../../store/scenario.ts'
 import { mainInputs } from '../../store/story/step-runs.ts'
+import { ChallengeWarnings } from '../annotate/challenge-warnings.tsx'
 import { saveStudentsLecture } from '../lecture/lecture-file.ts'
 import { pageAddress, parseBase, type Reach, reachOf } from './addresses.ts'
 import { Exports } from './exports.tsx'
@@ -204,6 +205,7 @@ function LinkDialog(): ReactElement {
     >
       {/* In Present the class sees this dialog, and the presenter's outline has the marks. */}
       {lecture?.id !== undefined && !state.presenting ? <UnreadyPages /> : null}
+      {(lecture?.id || isAuthorsChallenge(state)) && !state.presenting ? <ChallengeWarnings /> : null}
       <div className="share-link">
         <div>
           <p>
