@@ -16,10 +16,11 @@ import type {
 } from '../../../scenario/document/schema/annotation-schema.ts'
 import { isGiven, withPurpose } from '../../../sharing/links/students-challenge.ts'
 import { namesIn, renameInAction, renaming } from '../../../simulation/trace/machine-names.ts'
-import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
+import { type Intervention, isTyped, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
+import { isGivenFault } from '../changes/faults.ts'
 import { withAnnotation } from '../links/link.ts'
-import { inStory } from '../modes/bookmark.ts'
+import { inStory, questionBookmark } from '../modes/bookmark.ts'
 import { newId } from '../new-id.ts'
 import { draftOf } from '../scenario.ts'
 
@@ -40,6 +41,18 @@ export function inputsOfBase(state: AppState, inputs: RunInputs): RunInputs {
   }
 }
 
+/** The faults that the lesson's author has placed in the page's run. Those of a teacher's own steps are the teacher's. */
+export function faultsOfLesson(state: AppState): Intervention[] {
+  const { named, inputs } = questionBookmark(state) ?? state
+  if (state.annotation || !inputs) return []
+  return inputs.interventions.filter(
+    (each) => !isTyped(each) && isGivenFault({ ...state, named }, each),
+  )
+}
+
+const WITHOUT_LESSON_FAULTS =
+  'Students begin a challenge without the lesson’s faults, so this run does not have them either.'
+
 /** Opens the form of the teacher's challenge on screen, or else of `blank`, on the run on screen. A students' copy opens as a copy. */
 export function draftChallenge(store: StoreApi<Store>, blank: AnnotatedChallenge): void {
   const state = store.getState()
@@ -49,15 +62,18 @@ export function draftChallenge(store: StoreApi<Store>, blank: AnnotatedChallenge
   const own = state.annotation?.challenge ? state.annotation : null
   const { run, ...annotation }: Annotation = own ?? { title: '', steps: [], takeaway: '' }
   const { trial, id = newId(), ...challenge } = withPurpose(own?.challenge ?? blank)
+  const leftOut = faultsOfLesson(state)
+  const interventions = inputs.interventions.filter((each) => !leftOut.includes(each))
   state.openRun({
     document,
     authored,
     annotation: { ...annotation, challenge: { ...challenge, id } },
     inputs: own
       ? { ...annotatedInputs(inputs, run), ...(trial && { interventions: trial }) }
-      : inputsOfBase(state, inputs),
+      : inputsOfBase(state, leftOut.length > 0 ? { ...inputs, interventions } : inputs),
     cursor,
   })
+  if (leftOut.length > 0) state.notify({ sentence: WITHOUT_LESSON_FAULTS })
 }
 
 function isReachedAlready({ run }: AppState, finished: ScenarioDocument): boolean {
