@@ -252,7 +252,7 @@ const asking = (page: string, question: object = QUESTION) => ({
   ...{ page, question },
   checksum: checksumOfPage(commit, page),
 })
-const ownSteps = (question?: object) =>
+const ownSteps = (question?: object, interventions: object[] = []) =>
   lecturePart(
     'Mine',
     startLink(commit.id, {
@@ -263,7 +263,7 @@ const ownSteps = (question?: object) =>
           { time: 2e6, title: 'Last', text: 'Look again.' },
         ],
         takeaway: 'The end.',
-        run: { switches: {}, seed: 1, interventions: [] },
+        run: { switches: {}, seed: 1, interventions },
       },
     }),
   )
@@ -304,6 +304,21 @@ test.each([
   expect(omitted).toHaveLength(rows.length - 1)
   expect(paper.match(/is left out, because/g)).toHaveLength(omitted.length)
   expect(paper).not.toContain('It is P1')
+})
+
+test.each([
+  ['the same lesson', (from) => ({ ...LESSON, from })],
+  ['another lesson', () => LESSON],
+])('without answers, own steps before a question of %s stay', async (_, later) => {
+  const first = { ...LESSON, before: ids[1], words: [asking(ids[0])] }
+  const own = ownSteps(undefined, [crash])
+  const { steps } = await withoutAnswers([first, own, later(ids[1])])
+  expect(
+    steps.slice(1, 3).map(({ state, answersStep }) => [pageText(state).title, answersStep]),
+  ).toEqual([
+    ['First', null],
+    ['Last', null],
+  ])
 })
 
 test('without answers, a question leaves out the later experiments on its scenario, and no other', async () => {

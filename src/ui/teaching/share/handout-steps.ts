@@ -83,17 +83,17 @@ export function omittedPages(lesson: WalkedLesson, hasAnswers: boolean): string[
 }
 
 export function handoutSteps(
-  { steps, allSteps = steps, earlierQuestions = [] }: WalkedLesson,
+  lesson: WalkedLesson,
   hasAnswers: boolean,
 ): HandoutStep[] {
-  return judgedSteps(allSteps, earlierQuestions, hasAnswers).filter(({ number }) =>
-    steps.some((step) => step.number === number),
+  return judgedSteps(lesson.allSteps ?? lesson.steps, lesson, hasAnswers).filter(({ number }) =>
+    lesson.steps.some((step) => step.number === number),
   )
 }
 
 function judgedSteps(
   steps: readonly WalkedStep[],
-  earlierQuestions: readonly AppState[],
+  { earlierQuestions = [], hasLaterQuestion }: WalkedLesson,
   hasAnswers: boolean,
 ): HandoutStep[] {
   if (hasAnswers)
@@ -110,7 +110,8 @@ function judgedSteps(
     if (asking) return asking.number
     return earlierQuestions.some((earlier) => tellsAnswer(state, earlier)) ? 'elsewhere' : null
   })
-  const lastAsking = steps[last]?.number ?? (earlierQuestions.length > 0 ? 'elsewhere' : null)
+  const isLastElsewhere = earlierQuestions.length > 0 && !hasLaterQuestion
+  const lastAsking = steps[last]?.number ?? (isLastElsewhere ? 'elsewhere' : null)
   return steps.map((step, i) => ({
     ...step,
     answer: null,

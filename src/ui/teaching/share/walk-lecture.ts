@@ -7,7 +7,7 @@ import type { AppState, Opening } from '../../store/app-state.ts'
 import { mainInputsOf } from '../../store/links/lecture.ts'
 import { readLink } from '../../store/links/link.ts'
 import { isRound } from '../../store/scenario.ts'
-import { isOwnPage, lessonStarts } from '../../store/story/lecture-part.ts'
+import { decodedPart, isOwnPage, lessonStarts } from '../../store/story/lecture-part.ts'
 import { questionHere } from '../../store/story/questions.ts'
 import type { Figure } from './figure/fitted-figure.ts'
 import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
@@ -79,15 +79,19 @@ const questionsIn = ({ part, lesson }: WalkedPart): Asked[] =>
   )
 
 /** Own pages are mixed with the library's, so a page may answer a question that another lesson has asked about its scenario. */
-function afterQuestions(walked: WalkedPart, asked: readonly Asked[]): WalkedPart {
+async function afterQuestions(
+  walked: WalkedPart,
+  asked: readonly Asked[],
+  isAskedLater: (scenario: string) => Promise<boolean>,
+): Promise<WalkedPart> {
   const { part, opening, lesson } = walked
   const earlierQuestions = asked
     .filter((each) => !isSameLesson(each.part, part))
     .flatMap(({ state }) => (state.document?.id === opening.document.id ? state : []))
   if (earlierQuestions.length === 0 || opening.challenge) return walked
-  return lesson
-    ? { ...walked, lesson: { ...lesson, earlierQuestions } }
-    : { ...walked, isOmitted: true }
+  if (!lesson) return { ...walked, isOmitted: true }
+  const hasLaterQuestion = await isAskedLater(opening.document.id)
+  return { ...walked, lesson: { ...lesson, earlierQuestions, hasLaterQuestion } }
 }
 
 export async function* walkLecture(
@@ -97,8 +101,7 @@ export async function* walkLecture(
   const shown = lecture.lessons.filter(({ isSkipped }) => !isSkipped)
   const ahead = new Map<LecturePart, WalkedPart>()
   const asked: Asked[] = []
-  for (const part of shown) {
-    walk.report?.(part)
+  async function walkedPart(part: LecturePart): Promise<WalkedPart> {
     if (!ahead.has(part)) {
       const parts = shown.filter((each) => isSameLesson(each, part))
       const walked = await walkParts(lecture, parts, walk).catch((error: Error) => {
@@ -106,8 +109,17 @@ export async function* walkLecture(
       })
       for (const each of walked) ahead.set(each.part, each)
     }
-    const walked = ahead.get(part) as WalkedPart
-    yield walk.hasAnswers ? walked : afterQuestions(walked, asked)
+    return ahead.get(part) as WalkedPart
+  }
+  for (const [i, part] of shown.entries()) {
+    const isAskedLater = async (scenario: string): Promise<boolean> => {
+      const later = shown.slice(i + 1).filter((each) => decodedPart(each)?.inputs.scenario === scenario)
+      for (const each of later) if (questionsIn(await walkedPart(each)).length > 0) return true
+      return false
+    }
+    walk.report?.(part)
+    const walked = await walkedPart(part)
+    yield walk.hasAnswers ? walked : await afterQuestions(walked, asked, isAskedLater)
     asked.push(...questionsIn(walked))
     ahead.delete(part)
   }

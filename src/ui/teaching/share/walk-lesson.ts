@@ -42,6 +42,8 @@ export interface WalkedLesson {
   readonly allSteps?: readonly WalkedStep[]
   /** The pages at which the lecture's other lessons have asked about the same scenario, before this part. */
   readonly earlierQuestions?: readonly AppState[]
+  /** Present with those: whether a later part asks about that scenario too. */
+  readonly hasLaterQuestion?: boolean
 }
 
 export const showsTakeaway = ({ end }: WalkedLesson): boolean => showsPage(end, TAKEAWAY)
