@@ -8,6 +8,7 @@ import { setupEndNs } from '../many-runs/text/results/setup-end.ts'
 import { runsShell } from '../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import { gallery, libraryDocument } from '../scenario/registry/catalogue.ts'
+import { absencesIn } from '../scenario/text/absences.ts'
 import { parseText, systemIn } from '../scenario/text/parse.ts'
 import type { ResolvedRun, ResolvedText } from '../scenario/text/resolved-text.ts'
 import { isTextFile, systemProblem } from '../scenario/text/text-file.ts'
@@ -78,13 +79,9 @@ export class TextFile {
   }
 
   /** A sentence for each line that occurs in neither of these runs. */
-  absences({ lines }: ResolvedRun, other?: ResolvedRun): string[] {
+  absences(main: ResolvedRun, compared?: ResolvedRun): string[] {
     const { steps } = parseText(this.text, runsShell(this.document))
-    return lines.flatMap(({ missing }, i) =>
-      missing && (!other || other.lines[i]?.missing)
-        ? `Line ${steps[i]?.line.number}: ${missing}`
-        : [],
-    )
+    return absencesIn(steps, { main, compared })
   }
 
   private async remembered(): Promise<TextMemory> {

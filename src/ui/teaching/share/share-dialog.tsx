@@ -33,7 +33,7 @@ import { emptySessionLink, isSharedAsSession, replayLink } from './session-link.
 import { type LinkStart, StartChoice } from './start-choice.tsx'
 import { forStudents, isPrivatePage, linkOnScreen, studentsLecture } from './students-work.ts'
 import { UnreadyPages } from './unready-pages.tsx'
-import { hasUnrunText, useWhyUnrun } from './unrun-text.ts'
+import { cannotShare, useWhyNotShared } from './unrun-text.ts'
 import '../../drawing/controls/fields.css'
 import './share.css'
 
@@ -148,12 +148,13 @@ function usualStart(state: AppState): LinkStart {
 
 /** The author's own copy holds the text as it is typed, and so is still offered. */
 function UnrunDialog(): ReactElement {
-  const { ownLink } = privatePartsOf(useAppStore().getState())
+  const state = useAppStore().getState()
+  const { ownLink } = privatePartsOf(state)
   const page = pageAddress(location.href, parseBase(readPreference('public-address') ?? ''))
   return (
-    <Dialog title="This scenario cannot be shared or exported yet" wide>
+    <Dialog title={`This ${state.lecture ? 'lecture' : 'scenario'} cannot be shared or exported yet`} wide>
       <p className="share-warning" role="status">
-        {useWhyUnrun()}
+        {useWhyNotShared()}
       </p>
       {ownLink === null ? null : <OwnCopy page={page} link={ownLink} />}
     </Dialog>
@@ -161,7 +162,7 @@ function UnrunDialog(): ReactElement {
 }
 
 export const ShareDialog = (): ReactElement =>
-  useApp(hasUnrunText) ? <UnrunDialog /> : <LinkDialog />
+  useApp(cannotShare) ? <UnrunDialog /> : <LinkDialog />
 
 function LinkDialog(): ReactElement {
   const { getState } = useAppStore()

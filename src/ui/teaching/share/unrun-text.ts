@@ -1,37 +1,91 @@
-/** Students get nothing of a scenario whose text is ahead of its run, because they would get an older one. */
+/**
+ * Students get nothing of a scenario that has not run as it is written. If its text is ahead of its run, they would get an
+ * older one. If a line does not occur, they would read of a fault that never happens.
+ */
 import { useEffect, useState } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
+import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import { absencesIn } from '../../../scenario/text/absences.ts'
+import { parseText } from '../../../scenario/text/parse.ts'
+import type { LecturePart } from '../../../sharing/links/lecture.ts'
+import type { OwnScenario } from '../../../sharing/links/state.ts'
+import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { resolveInPage } from '../../authoring/own-scenario/resolving.ts'
 import { hasRun } from '../../authoring/own-scenario/scenario-text.ts'
 import { withEditing } from '../../authoring/scenario-text/parts.tsx'
+import { findScenario } from '../../site/loading/library.ts'
 import type { AppState, Store } from '../../store/app-state.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
+import { forHandingIn } from '../../store/links/link.ts'
+import { decodedPart, partHere } from '../../store/story/lecture-part.ts'
 
 const OLDER = 'The picture shows the scenario as it last ran.'
-const NOT_YET = `The latest edit of the text has not run yet. ${OLDER} Wait for it in the Sandbox.`
+const NOT_YET = `The latest version of the text has not run yet. ${OLDER} Wait for it in the Sandbox.`
+const CORRECT = 'Correct or remove it first.'
 
-/** A lecture or a challenge is made from the picture, and its text cannot be corrected there. */
-export const hasUnrunText = ({ document, ownScenario, lecture, annotation }: AppState): boolean =>
-  !!document &&
-  ownScenario?.text !== undefined &&
-  !(lecture || annotation || hasRun(document, ownScenario))
+const absenceIn = ({ text = '', resolved }: OwnScenario): string | undefined =>
+  resolved && absencesIn(parseText(text).steps, resolved)[0]
 
-/** It names the first wrong line. The editor may not be loaded, so the text is resolved here. */
-export async function whyUnrun(store: StoreApi<Store>): Promise<string> {
-  const { document, inputs, ownScenario } = store.getState()
+const isUnrun = (document: ScenarioDocument | null, own: OwnScenario | null = null): boolean =>
+  !!document && own?.text !== undefined && (!hasRun(document, own) || !!absenceIn(own))
+
+export const hasUnrunText = ({ document, ownScenario }: AppState): boolean =>
+  isUnrun(document, ownScenario)
+
+/** A page of the lecture that students would get. */
+const unrunPart = ({ document, lecture }: AppState): LecturePart | undefined =>
+  lecture?.lessons.find(
+    (part) => !part.isSkipped && isUnrun(document, decodedPart(part)?.ownScenario),
+  )
+
+/** Students do not get a skipped page, and an answer is handed in without its lecture. */
+export const cannotShare = (state: AppState): boolean =>
+  unrunPart(forHandingIn(state)) !== undefined ||
+  (hasUnrunText(state) && !partHere(state)?.isSkipped)
+
+/** The editor may not be loaded, so the text is resolved here. Undefined if no line is wrong. */
+async function wrongLine(
+  document: ScenarioDocument | null | undefined,
+  inputs: RunInputs | null | undefined,
+  own: OwnScenario | null | undefined,
+): Promise<string | undefined> {
   const shown = document && inputs ? { document, inputs } : undefined
-  const answer = await resolveInPage(ownScenario?.text ?? '', shown).catch((error: Error) => error)
-  if (answer instanceof Error) return `${NOT_YET} ${answer.message}`
-  if (!answer.ok) return `${answer.problems[0]?.sentence} Correct or remove it first. ${OLDER}`
+  const answer = await resolveInPage(own?.text ?? '', shown)
+  return answer.ok ? undefined : answer.problems[0]?.sentence
+}
+
+/** A lecture's page keeps the text with which it was added, which cannot be corrected there. */
+async function whyUnrunPart(part: LecturePart): Promise<string> {
+  const { inputs, ownScenario: own } = decodedPart(part) ?? {}
+  const document = await findScenario(inputs?.scenario ?? '')
+  const why =
+    document && own && hasRun(document, own)
+      ? absenceIn(own)
+      : await wrongLine(document, inputs, own)
+  return `The page “${part.title}” is not ready. ${why ?? 'Its run is older than its text.'} Skip or remove that page. You can add the scenario again once it runs as it is written.`
+}
+
+/** It names the first wrong line of the scenario on screen. */
+export async function whyUnrun(store: StoreApi<Store>): Promise<string> {
+  const { document, inputs, ownScenario: own } = store.getState()
+  if (document && own && hasRun(document, own)) return `${absenceIn(own)} ${CORRECT}`
+  const wrong = await wrongLine(document, inputs, own).catch((error: Error) => error)
+  if (wrong instanceof Error) return `${NOT_YET} ${wrong.message}`
+  if (wrong) return `${wrong} ${CORRECT} ${OLDER}`
   withEditing(store, ({ followerOf }) => followerOf(store))
   return NOT_YET
 }
 
-export function useWhyUnrun(): string {
-  const [store, text] = [useAppStore(), useApp((s) => s.ownScenario?.text)]
-  const [found, setFound] = useState<{ text: string | undefined; why: string }>()
+export function whyNotShared(store: StoreApi<Store>): Promise<string> {
+  const part = unrunPart(store.getState())
+  return part ? whyUnrunPart(part).catch((error: Error) => error.message) : whyUnrun(store)
+}
+
+export function useWhyNotShared(): string {
+  const [store, own] = [useAppStore(), useApp((s) => s.ownScenario)]
+  const [found, setFound] = useState<{ own: OwnScenario | null; why: string }>()
   useEffect(() => {
-    whyUnrun(store).then((why) => setFound({ text, why }))
-  }, [store, text])
-  return found && found.text === text ? found.why : 'The text is being checked…'
+    whyNotShared(store).then((why) => setFound({ own, why }))
+  }, [store, own])
+  return found?.own === own ? found.why : 'The text is being checked…'
 }
