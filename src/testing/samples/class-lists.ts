@@ -19,7 +19,7 @@ const verdicts = new Map()
 export const simulator = {
   findScenario: libraryDocument,
   async judgeAttempt(question) {
-    const key = JSON.stringify(question.inputs)
+    const key = JSON.stringify([question.challenge, question.inputs])
     return verdicts.get(key) ?? verdicts.set(key, judgeAttempt(question)).get(key)
   },
 }

@@ -70,7 +70,7 @@ test('a line that occurs in no run is treated as a wrong one', async () => {
   await finish(addAllPages(store))
   expect(state().notice.sentence).toMatch(/^Nothing was added. Line 4: .*REPLYY/)
   const compared = await author(
-    'system lost-reply\nset duplicateTable=off\ncompare duplicateTable=kept\nA add 5\ndrop REPLY\nwait until S executes',
+    'system lost-reply\nset duplicateTable=off\ncompare duplicateTable=kept\nA add 5\ndrop REPLY\ndrop REPLY 110',
   )
   const { main, compared: other } = compared.state().ownScenario.resolved
   expect([main, other].map(({ lines }) => Boolean(lines[2].missing))).toEqual([false, true])
@@ -98,7 +98,10 @@ test('a stored run that has a comment in a command opens as it is, and is resolv
   const typed = 'system whole-system\n500 ms W1 pwd # SECRETremark'
   const { main } = (await resolved('system whole-system\n500 ms W1 pwd')).resolution
   const [opening, command] = main.inputs.interventions
-  const inputs = { ...main.inputs, interventions: [opening, { ...command, text: 'pwd # SECRETremark' }] }
+  const inputs = {
+    ...main.inputs,
+    interventions: [opening, { ...command, text: 'pwd # SECRETremark' }],
+  }
   const stored = { text: typed, main: { ...main, inputs } }
   const ownScenario = { title: '', instructions: '', text: typed, resolved: stored }
   const { follow, store, state, finish, text } = pageUser()

@@ -20,8 +20,7 @@ beforeEach(() => emptyBrowser(vi.stubGlobal))
 afterEach(() => vi.unstubAllGlobals())
 
 const CRASH = { time: 1e6, action: 'crash', target: 'A3' }
-const METRIC = libraryDocument('paxos').metrics.find(({ label }) => label === 'Value proposed last').name
-const GOAL = { goal: 'Have Y proposed.', metric: METRIC, value: 'Y' }
+const GOAL = { goal: 'Have Y proposed.', metric: 'last_proposed', value: 'Y' }
 
 /** Paxos's second page has a seed of its own, and four delays. */
 async function onSecondPage() {

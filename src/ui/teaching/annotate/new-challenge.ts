@@ -32,10 +32,12 @@ export function newChallenge(state: AppState): AnnotatedChallenge {
   const { options, values } = metricChoices(document?.metrics, run?.summary?.metrics)
   const metric = options[0]?.[0] ?? 'none'
   const blank = { purpose: 'credit', goal: '', hint: '', metric, is: '=', fixesSeed: true } as const
-  const faults = inputs?.interventions.filter((what) => !isTyped(what) && !leftOut.includes(what)) ?? []
+  const faults =
+    inputs?.interventions.filter((what) => !isTyped(what) && !leftOut.includes(what)) ?? []
   if (faults.length === 0) return { ...blank, value: '', faults: 1, actions: ['lose', 'crash'] }
   // The results on screen are then those of another run than the draft's, and so suggest no goal.
-  if (leftOut.length > 0 || inputs !== state.inputs) return { ...blank, value: '', ...budgetFor(faults) }
+  if (leftOut.length > 0 || inputs !== state.inputs)
+    return { ...blank, value: '', ...budgetFor(faults) }
   const solved = { ...blank, value: typedValue(values[metric]), ...budgetFor(faults) }
   const violation = run?.summary?.violations[0]
   if (violation) return { ...solved, violates: violation.check }
