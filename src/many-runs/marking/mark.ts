@@ -2,9 +2,13 @@
 import { applyAnnotation } from '../../scenario/document/annotation/annotation.ts'
 import { Refusal } from '../../scenario/document/refusal.ts'
 import { withLesson } from '../../sharing/links/edited-lesson.ts'
-import { decodeLink, offerLink } from '../../sharing/links/link.ts'
+import { decodeLink, encodeStudentsLink, offerLink } from '../../sharing/links/link.ts'
+import { CARRIER } from '../../sharing/links/payloads.ts'
 import { resolveRevision } from '../../sharing/links/revision.ts'
 import { challengeForStudents } from '../../sharing/links/students-challenge.ts'
+import { studentsCopy } from '../../sharing/links/students-copy.ts'
+import { addressAt, type StudentsAddress } from '../../sharing/links/students-link.ts'
+import { WITHOUT_NOTES } from '../../sharing/links/students-steps.ts'
 import { openAnswerFile, type TeacherLink } from './answer-files.ts'
 import {
   type Assignment,
@@ -38,7 +42,7 @@ export interface Mark {
   /** Students with the same number have identical solutions. */
   readonly identicalGroup: number | null
   /** The run that was judged, if it fits in a link. */
-  readonly link: string | null
+  readonly link: StudentsAddress | null
   /** Which of the student's attempts was marked, from 1. */
   readonly attempt: number | null
   readonly attempts: number
@@ -131,7 +135,8 @@ async function markOne(
         run: null,
       }))
   const { revision } = student.state.inputs
-  const offer = run && offerLink(run)
+  const feedback = run && studentsCopy(CARRIER, run, WITHOUT_NOTES)
+  const offer = feedback && offerLink(feedback)
   const notes = [
     run && !unchanged && 'The link’s definition differs from the teacher’s, which was used.',
     run &&
@@ -150,7 +155,7 @@ async function markOne(
     faultsUsed,
     reason: [reason, ...notes.filter(Boolean)].join(' '),
     definitionChanged: !unchanged,
-    link: offer?.link ? site + offer.link : null,
+    link: offer?.link ? addressAt(site, encodeStudentsLink(feedback)) : null,
     solution,
     changes,
     holds: unchanged ? fitting : other,

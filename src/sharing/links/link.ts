@@ -4,12 +4,17 @@ import { fitsLink, tooManyFaults } from './interventions.ts'
 import { type Author, type DecodedLink, decodeWith, encodeWith } from './link-text.ts'
 import { CARRIER } from './payloads.ts'
 import type { LinkState } from './state.ts'
+import { encodeForStudents, type StudentsAddress, type StudentsLink } from './students-link.ts'
 
 export { type Author, type DecodedLink, LINK_CHARS_MAX } from './link-text.ts'
 
+/** Encodes the link whole, with anything private. No public output takes the result. */
 export function encodeLink(state: LinkState): string {
   return encodeWith(CARRIER, state)
 }
+
+export const encodeStudentsLink = (link: StudentsLink | null): StudentsAddress =>
+  encodeForStudents(CARRIER, link)
 
 /** A link that anybody can open, or else the reason why there is none. */
 export function offerLink(state: LinkState): { link: string | null; problem: string | null } {

@@ -17,6 +17,7 @@ import {
 import { parseWithSchema } from '../../scenario/document/schema/parse-with-schema.ts'
 import type { ResolvedRun } from '../../scenario/text/resolved-text.ts'
 import { formatIntervention } from './interventions.ts'
+import { publicPart, SCENARIO } from './public-fields.ts'
 import { readInterventions } from './raw.ts'
 import type { LinkState, OwnScenario } from './state.ts'
 
@@ -108,10 +109,9 @@ export function readScenario(raw: object): OwnScenario {
 }
 
 /** Its text is the last that had a run, and so has neither comments nor unfinished lines. Its title is that text's too. */
-export function scenarioForStudents({ id, text: written, ...own }: OwnScenario): OwnScenario {
-  if (!own.resolved) return own
-  const { words, ...resolved } = own.resolved
-  return { ...own, ...words, text: resolved.text, resolved }
+export function scenarioForStudents({ text: written, ...own }: OwnScenario): OwnScenario {
+  const ran = own.resolved && { ...own.resolved.words, text: own.resolved.text }
+  return publicPart({ ...own, ...ran }, SCENARIO, { hasNotes: false })
 }
 
 export function withStudentsScenario(link: LinkState): LinkState {

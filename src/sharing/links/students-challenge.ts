@@ -8,6 +8,7 @@ import type {
 } from '../../scenario/document/schema/annotation-schema.ts'
 import type { Challenge } from '../../scenario/document/schema/challenge-schema.ts'
 import { type Intervention, isOpeningLine, isTyped } from '../../simulation/trace/run-inputs.ts'
+import { CHALLENGE } from './public-fields.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 
 /**
@@ -51,25 +52,10 @@ export function withPurpose({ showMe, ...challenge }: AnnotatedChallenge): Annot
   return { ...challenge, purpose: challenge.purpose ?? (showMe === false ? 'credit' : 'practice') }
 }
 
-/** In the schema's order, which a decoded link has, so that the author's page and every link give the same students' link. */
-const PUBLIC_FIELDS = [
-  'purpose',
-  'goal',
-  'hint',
-  'showMe',
-  'faults',
-  'actions',
-  'violates',
-  'orAssumptionFails',
-  'metric',
-  'is',
-  'value',
-  'fixesSeed',
-] as const satisfies readonly (keyof AnnotatedChallenge)[]
-
 function withoutPrivateFields(written: AnnotatedChallenge): AnnotatedChallenge {
-  const explanation = written.purpose === 'credit' ? [] : (['explanation'] as const)
-  const kept = [...PUBLIC_FIELDS, ...explanation].filter((key) => written[key] !== undefined)
+  const kept = (Object.keys(CHALLENGE) as (keyof AnnotatedChallenge)[])
+    .filter((key) => CHALLENGE[key] === 'public' && written[key] !== undefined)
+    .filter((key) => key !== 'explanation' || written.purpose !== 'credit')
   const fields: Partial<AnnotatedChallenge> = Object.fromEntries(
     kept.map((key) => [key, written[key]]),
   )

@@ -9,12 +9,14 @@ import { atFirstPart, isOwnPageLink, isSkippedIn } from './lecture-pages.ts'
 import { decodePart, isSameText } from './link-text.ts'
 import { withStudentsScenario } from './own-scenario.ts'
 import type { Carrier } from './payloads.ts'
+import { LINK, publicPart } from './public-fields.ts'
 import { type LinkState, USUAL_VIEW } from './state.ts'
 import { challengeForStudents } from './students-challenge.ts'
-import { atRenamedStep, partForStudents, type StudentsPart } from './students-lecture.ts'
+import { atRenamedStep, type CopiedPart, partForStudents } from './students-lecture.ts'
+import type { StudentsLecture, StudentsLink, StudentsPart } from './students-link.ts'
 import { type Disclosure, pagesOfSteps, stepsForStudents } from './students-steps.ts'
 
-type Parts = readonly (StudentsPart | null)[]
+type Parts = readonly (CopiedPart | null)[]
 
 /** The address is written after every action, and the lecture seldom changes between two. */
 const knownParts = cached((_: readonly LecturePart[]) => new Map<boolean, Parts>())
@@ -32,21 +34,20 @@ function partsForStudents(
   return parts
 }
 
-const partsOf = (parts: Parts): LecturePart[] => parts.flatMap((each) => each?.part ?? [])
+const partsOf = (parts: Parts): StudentsPart[] => parts.flatMap((each) => each?.part ?? [])
 
-/** It has no id, so it opens for reading, and never replaces the lecture that its author's browser has stored. */
 export const lectureForStudents = (
   carrier: Carrier,
   { title, lessons }: LectureContents,
   disclosure: Disclosure,
-): LectureContents => ({ title, lessons: partsOf(partsForStudents(carrier, lessons, disclosure)) })
+): StudentsLecture => ({ title, lessons: partsOf(partsForStudents(carrier, lessons, disclosure)) })
 
 /** The link that opens a lecture at its first page. Null if the link of that part is damaged. */
-export function startOfLecture(carrier: Carrier, contents: LectureContents): LinkState | null {
+export function startOfLecture(carrier: Carrier, contents: StudentsLecture): StudentsLink | null {
   const lecture = atFirstPart(contents)
   const part = lecture.lessons[lecture.index]
   const link = part && decodePart(carrier, part)
-  return link ? { ...link, lecture } : null
+  return link ? ({ ...link, lecture } as LinkState as StudentsLink) : null
 }
 
 /** Whether a link to a lecture shows something that students do not get: a skipped page, or steps that are being corrected. */
@@ -86,7 +87,7 @@ export function withoutScenarioId(link: LinkState): LinkState {
 }
 
 /** A link to a page that students do not get leads to the lecture's first page instead. */
-export function studentsCopy(
+function withoutPrivatePages(
   carrier: Carrier,
   given: LinkState,
   disclosure: Disclosure,
@@ -107,3 +108,10 @@ export function studentsCopy(
     ? atRenamedStep({ ...link, annotation, lecture }, here.pages)
     : { ...link, lecture }
 }
+
+export const studentsCopy = (
+  carrier: Carrier,
+  link: LinkState,
+  disclosure: Disclosure,
+): StudentsLink =>
+  publicPart(withoutPrivatePages(carrier, link, disclosure), LINK, disclosure) as StudentsLink

@@ -7,19 +7,20 @@ import { lackOf } from './lecture-words.ts'
 import { decodePart, encodeWith, isSameText } from './link-text.ts'
 import { withStudentsScenario } from './own-scenario.ts'
 import type { Carrier } from './payloads.ts'
+import { LINK, PAGE_WORDS, PART, publicPart } from './public-fields.ts'
 import type { LinkState } from './state.ts'
 import { challengeForStudents } from './students-challenge.ts'
+import type { StudentsPart } from './students-link.ts'
 import { type Disclosure, pagesOfSteps, stepsForStudents } from './students-steps.ts'
 
-export interface StudentsPart {
-  readonly part: LecturePart
+export interface CopiedPart {
+  readonly part: StudentsPart
   /** If the part has own steps: the new id of each page that is left, by its former id. */
   readonly pages?: ReadonlyMap<string, string>
 }
 
-function wordsForStudents(written: PageWords, { hasNotes }: Disclosure): PageWords | [] {
-  const { note, ...withoutNote } = written
-  const words: PageWords = hasNotes ? written : withoutNote
+function wordsForStudents(written: PageWords, disclosure: Disclosure): PageWords | [] {
+  const words = publicPart(written, PAGE_WORDS, disclosure)
   const { question, ...withoutQuestion } = words
   const shown = question && lackOf(question) === null ? words : withoutQuestion
   const { page, checksum, ...fields } = shown
@@ -28,16 +29,12 @@ function wordsForStudents(written: PageWords, { hasNotes }: Disclosure): PageWor
 
 /** Leaves out the notes, and all that the teacher has written on skipped pages. */
 function withoutPrivateWords(written: LecturePart, disclosure: Disclosure): LecturePart {
-  const { words: all = [], note, ...part } = written
+  const open = publicPart(written, PART, disclosure)
+  const { words: all = [], ...part } = open
   const words = all.flatMap((each) =>
     isSkippedIn(written, each.page) ? [] : wordsForStudents(each, disclosure),
   )
-  if (isSameText(words, all) && (disclosure.hasNotes || note === undefined)) return written
-  return {
-    ...part,
-    ...(words.length > 0 && { words }),
-    ...(disclosure.hasNotes && note !== undefined && { note }),
-  }
+  return isSameText(words, all) ? open : { ...part, ...(words.length > 0 && { words }) }
 }
 
 function shownSteps(annotation: Annotation, part: LecturePart): string[] {
@@ -50,11 +47,11 @@ function shownSteps(annotation: Annotation, part: LecturePart): string[] {
 
 /** The part with the new ids of its pages. `shown` is not empty, and has those ids already. */
 function renumbered(
-  { from, before, skips, words, ...part }: LecturePart,
+  { from, before, skips, words, ...part }: StudentsPart,
   shown: readonly string[],
   all: readonly string[],
   pages: ReadonlyMap<string, string>,
-): LecturePart {
+): StudentsPart {
   const [start, end] = [all.indexOf(shown[0] ?? ''), all.indexOf(shown.at(-1) ?? '') + 1]
   const [first, next] = [all[start], all[end]]
   const between = all.slice(start, end).filter((page) => !shown.includes(page))
@@ -62,13 +59,14 @@ function renumbered(
     const page = pages.get(each.page)
     return page ? { ...each, page } : []
   })
-  return {
+  const renamed: LecturePart = {
     ...part,
     ...(start > 0 && first && { from: first }),
     ...(next && { before: next }),
     ...(between.length > 0 && { skips: between }),
     ...(moved?.length && { words: moved }),
   }
+  return renamed as StudentsPart
 }
 
 const isOfLibrary = (link: LinkState): boolean =>
@@ -81,12 +79,15 @@ export function partForStudents(
   written: LecturePart,
   lessons: readonly LecturePart[],
   disclosure: Disclosure,
-): StudentsPart | null {
+): CopiedPart | null {
   const own = decodePart(carrier, written)
   if (!own || (written.isSkipped && !isOfLibrary(own))) return null
   const part = withoutPrivateWords(written, disclosure)
-  const withLink = (link: LinkState): LecturePart =>
-    link === own ? part : { ...part, ...lecturePart(part.title, encodeWith(carrier, link)) }
+  const withLink = (changed: LinkState): StudentsPart => {
+    const link = publicPart(changed, LINK, disclosure)
+    const encoded = link !== own && lecturePart(part.title, encodeWith(carrier, link))
+    return (encoded ? { ...part, ...encoded } : part) as StudentsPart
+  }
   const link = challengeForStudents(withStudentsScenario(own))
   const { annotation: steps, step } = link
   if (!steps || steps.challenge) return { part: withLink(link) }

@@ -8,6 +8,7 @@ import { TAKEAWAY } from '../../scenario/document/story/pictures.ts'
 import { type OwnStep, ownStepsOf, withSteps } from './annotated-steps.ts'
 import { lackOf } from './lecture-words.ts'
 import { isSameText } from './link-text.ts'
+import { publicPart, STEP, STEP_PICTURE } from './public-fields.ts'
 
 export interface Disclosure {
   /** The teacher has chosen to give students their notes. */
@@ -28,16 +29,15 @@ function isAsked(question: AnnotatedQuestion): boolean {
   return lackOf(isDecidedByRun ? { ...question, correct: 0 } : question) === null
 }
 
-function stepForStudents(written: OwnStep, { hasNotes }: Disclosure): OwnStep {
-  const { note, ...withoutNote } = written
-  const step = hasNotes ? written : withoutNote
+function stepForStudents(written: OwnStep, disclosure: Disclosure): OwnStep {
+  const step = publicPart(written, STEP, disclosure)
   const { question, ...withoutQuestion } = step
   return question && isAsked(question) ? step : withoutQuestion
 }
 
 function withoutWords(step: OwnStep): OwnStep {
-  const { note, question, ties, ...picture } = step
-  return { ...picture, title: '', text: '' }
+  const fields = { ...STEP_PICTURE, title: 'public', text: 'public' } as const
+  return publicPart({ ...step, title: '', text: '' }, fields, WITHOUT_NOTES)
 }
 
 /** An annotation without a step cannot be opened. */

@@ -1,7 +1,9 @@
 /** The entries of the More menu, in groups. */
+
 import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
-import { encodeLink } from '../../../sharing/links/link.ts'
+import { encodeStudentsLink } from '../../../sharing/links/link.ts'
+import type { StudentsAddress } from '../../../sharing/links/students-link.ts'
 import { WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
 import { Button } from '../../drawing/controls/button.tsx'
 import { isNarrowWindow } from '../../drawing/controls/use-narrow.ts'
@@ -80,9 +82,9 @@ function runItems(state: Store): Item[] {
 }
 
 /** The marking page has this link in its address, so it is the students' copy. */
-function linkToMark(state: Store): string {
+function linkToMark(state: Store): StudentsAddress {
   const link = linkOnScreen(apartFromLecture(state))
-  return link ? encodeLink(withoutLecture(forStudents(link, WITHOUT_NOTES))) : ''
+  return encodeStudentsLink(link && withoutLecture(forStudents(link, WITHOUT_NOTES)))
 }
 
 const COPY_OF_STEPS =

@@ -3,6 +3,7 @@
 import { decodeWith, encodeWith } from '../../../sharing/links/link-text.ts'
 import type { Carrier } from '../../../sharing/links/payloads.ts'
 import type { LinkState } from '../../../sharing/links/state.ts'
+import { encodeForStudents } from '../../../sharing/links/students-link.ts'
 import type { AppState } from '../app-state.ts'
 import { carrierOfScreen } from './carrier.ts'
 import { linkOf, linkStateOf } from './link.ts'
@@ -23,7 +24,7 @@ export function entryLinksOf(state: AppState): EntryLinks {
 function linksOf(carrier: Carrier, own: LinkState): EntryLinks {
   const students = carrier.studentsCopy(carrier, own, { hasNotes: false })
   const link = encodeWith(carrier, own)
-  const address = students === own ? link : encodeWith(carrier, students)
+  const address = students === own ? link : encodeForStudents(carrier, students)
   return { address, teachersLink: address === link ? undefined : link }
 }
 

@@ -14,6 +14,7 @@ import {
   partFields,
   STORED_PARTS_MAX,
 } from '../../../sharing/links/lecture.ts'
+import type { StudentsLecture } from '../../../sharing/links/students-link.ts'
 import { withCurrentOrder } from '../../../sharing/upgrade/former-order.ts'
 import { download } from '../../drawing/controls/download.ts'
 
@@ -40,8 +41,8 @@ function saveText(stem: string, content: string): string {
 export const saveLecture = (lecture: LectureContents): string =>
   saveText(slugOf(lecture.title), lectureText(lecture))
 
-/** `lecture` is the students' copy. Returns the file's name, which tells it from the teacher's. */
-export const saveStudentsLecture = (lecture: LectureContents): string =>
+/** Returns the file's name, which tells it from the teacher's. */
+export const saveStudentsLecture = (lecture: StudentsLecture): string =>
   saveText(`${slugOf(lecture.title)}-for-students`, lectureText(lecture, true))
 
 function parseJson(content: string): unknown {

@@ -1,4 +1,5 @@
 /** The addresses that Share hands out. */
+import type { StudentsAddress } from '../../../sharing/links/students-link.ts'
 
 /** Who can open an address. */
 export type Reach = 'computer' | 'network' | 'public'
@@ -48,7 +49,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 }
 const attribute = (text: string): string => text.replace(/[&"<>]/g, (sign) => ENTITIES[sign] ?? '')
 
-export function iframeCode(link: string, title: string): string {
+export function iframeCode(link: StudentsAddress, title: string): string {
   const url = new URL(link)
   url.searchParams.delete('path')
   url.searchParams.set('embed', '1')

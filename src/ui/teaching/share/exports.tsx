@@ -1,6 +1,7 @@
 /** The export buttons of Share, in a fold below the link. */
 
 import type { ReactElement } from 'react'
+import type { StudentsAddress } from '../../../sharing/links/students-link.ts'
 import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import { Button } from '../../drawing/controls/button.tsx'
@@ -30,7 +31,7 @@ interface Props {
   /** The address of the site. */
   readonly page: string
   /** The link that is shared. */
-  readonly url: string
+  readonly url: StudentsAddress
   readonly disclosure: Disclosure
   /** Whether the fold is open at first. */
   readonly isOpen: boolean

@@ -82,10 +82,7 @@ export function omittedPages(lesson: WalkedLesson, hasAnswers: boolean): string[
   return omitsTakeaway(lesson, hasAnswers) ? [...steps, takeaway] : steps
 }
 
-export function handoutSteps(
-  lesson: WalkedLesson,
-  hasAnswers: boolean,
-): HandoutStep[] {
+export function handoutSteps(lesson: WalkedLesson, hasAnswers: boolean): HandoutStep[] {
   return judgedSteps(lesson.allSteps ?? lesson.steps, lesson, hasAnswers).filter(({ number }) =>
     lesson.steps.some((step) => step.number === number),
   )

@@ -2,6 +2,7 @@
 
 import type { PropsWithChildren, ReactElement } from 'react'
 import { panelText } from '../../../scenario/registry/handout.ts'
+import type { StudentsAddress } from '../../../sharing/links/students-link.ts'
 import { Paragraphs } from '../../drawing/controls/paragraphs.tsx'
 import { drawsRules } from '../../drawing/picture/draws-rules.ts'
 import { legibleSize } from '../../drawing/picture/legible-height.ts'
@@ -48,7 +49,7 @@ interface Props {
   readonly lesson: WalkedLesson
   readonly parts: HandoutParts
   readonly maps: readonly LessonMap[]
-  readonly url: string
+  readonly url: StudentsAddress
 }
 
 export function Handout({ lesson, parts, maps, url }: Props): ReactElement {
@@ -100,7 +101,7 @@ export function Header({
   title,
   url,
   children,
-}: PropsWithChildren<{ readonly title: string; readonly url: string }>): ReactElement {
+}: PropsWithChildren<{ readonly title: string; readonly url: StudentsAddress }>): ReactElement {
   return (
     <header data-long={url.length > QR_MAX_LENGTH}>
       <div>

@@ -6,6 +6,7 @@ import { loadDocument } from '../../../scenario/document/loading/load.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
 import { marksIn } from '../../../testing/fixtures/private-lecture.ts'
+import { sweepSize } from '../../../testing/harness/sweep-size.ts'
 import { resolved } from '../../../testing/page/scenario-author.ts'
 import {
   emptyBrowser,
@@ -120,7 +121,7 @@ async function expectNoLeak({ tab }) {
     expect(marksIn(String(output)), name).toEqual([])
 }
 
-const SEEDS = [1, 2, 3, 4]
+const SEEDS = Array.from({ length: sweepSize({ tiers: 4, full: 24 }) }, (_, i) => i + 1)
 const done = new Set()
 
 test.each(Object.keys(STARTS).flatMap((start) => SEEDS.map((seed) => [start, seed])))(
@@ -142,27 +143,30 @@ test.each([
   ['whole-system', 'W1 pwd'],
   ['whole-system', '500 ms W1 pwd'],
   ['whole-system', '900ms:type:W1:pwd'],
-])('a scenario in %s with “%s” keeps its comments and unfinished lines from students', async (id, line) => {
-  const tab = teacherTab()
-  const text = `# SECRETabove\ntitle T # SECRETtitle\nsystem ${id}\n${line} # SECRETline\ncaption C # SECRETcaption`
-  const written = await resolved(text)
-  await tab.act(() => openResolved(tab.store, written))
-  const ownScenario = withText(tab.state().ownScenario, `${text}\ndelay SECRETunfinished`)
-  await tab.act(() => tab.store.setState({ ownScenario }))
-  for (const own of [linkOf(tab.state()), storedLink(SCENARIOS.find(ownScenario.id))])
-    expect(marksIn(own)).toHaveLength(5)
-  expect(await (await FILES.txt(tab.state())).text()).toBe(
-    `title T\nsystem ${id}\n${line}\ncaption C\n`,
-  )
-  await expectNoLeak({ tab })
-  // Its picture cannot be added while a line is unfinished, but a pasted link can, and the lecture keeps that whole.
-  await tab.finish(addLinks(tab.store, [linkOf(tab.state())]))
-  expect(marksIn(lectureText(storedLectures()[0]))).toHaveLength(5)
-  await expectNoLeak({ tab })
-  await tab.jump((await tab.rows())[0])
-  expect(tab.state().ownScenario.title).toBe('T')
-  await expectNoLeak({ tab })
-})
+])(
+  'a scenario in %s with “%s” keeps its comments and unfinished lines from students',
+  async (id, line) => {
+    const tab = teacherTab()
+    const text = `# SECRETabove\ntitle T # SECRETtitle\nsystem ${id}\n${line} # SECRETline\ncaption C # SECRETcaption`
+    const written = await resolved(text)
+    await tab.act(() => openResolved(tab.store, written))
+    const ownScenario = withText(tab.state().ownScenario, `${text}\ndelay SECRETunfinished`)
+    await tab.act(() => tab.store.setState({ ownScenario }))
+    for (const own of [linkOf(tab.state()), storedLink(SCENARIOS.find(ownScenario.id))])
+      expect(marksIn(own)).toHaveLength(5)
+    expect(await (await FILES.txt(tab.state())).text()).toBe(
+      `title T\nsystem ${id}\n${line}\ncaption C\n`,
+    )
+    await expectNoLeak({ tab })
+    // Its picture cannot be added while a line is unfinished, but a pasted link can, and the lecture keeps that whole.
+    await tab.finish(addLinks(tab.store, [linkOf(tab.state())]))
+    expect(marksIn(lectureText(storedLectures()[0]))).toHaveLength(5)
+    await expectNoLeak({ tab })
+    await tab.jump((await tab.rows())[0])
+    expect(tab.state().ownScenario.title).toBe('T')
+    await expectNoLeak({ tab })
+  },
+)
 
 test('the editor gets own pages as students do, and an author’s file whole', async () => {
   const lecture = (await lectureOn('lost-reply', 'S')).state()

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react'
+import type { StudentsAddress } from '../../../sharing/links/students-link.ts'
 import { IS_FULL_SITE } from '../../site/loading/offline.ts'
 import { withPreview } from '../../site/loading/preview-address.ts'
 import { CopyField } from './copy-field.tsx'
@@ -8,7 +9,7 @@ export function LinkField({
   url,
   primary = false,
 }: {
-  readonly url: string
+  readonly url: StudentsAddress
   readonly primary?: boolean
 }): ReactElement {
   const text = IS_FULL_SITE ? withPreview(url, location.href) : url

@@ -3,7 +3,7 @@
 import { Fragment, type ReactElement } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
+import { addressAt, addressOfPart } from '../../../sharing/links/students-link.ts'
 import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { loadPlotsHere } from '../../store/pictures/step-focus.ts'
@@ -49,7 +49,11 @@ async function ownSection(
 ): Promise<ReactElement> {
   if (isOmitted)
     return <p className="handout-gap">A page is left out, because it could give away an answer.</p>
-  const { title, caption, url, state } = await singleSlide(opening, page + linkOfPart(part), signal)
+  const { title, caption, url, state } = await singleSlide(
+    opening,
+    addressOfPart(page, part),
+    signal,
+  )
   const words = caption.map((paragraph, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a printed page never changes
     <p key={i}>{`${paragraph.number ? `${paragraph.number}. ` : ''}${textOf(paragraph)}`}</p>
@@ -91,16 +95,17 @@ async function sectionsOf(
 }
 
 async function lectureSections(
-  { path, ...lecture }: DeckLecture,
+  own: DeckLecture,
   request: Request,
   signal: AbortSignal,
 ): Promise<ReactElement[]> {
+  const lecture = studentsLecture(own, request.disclosure)
   const sections = await sectionsOf(lecture, request, signal)
-  const link = path === null ? linkToStart(lecture) : null
+  const link = own.path === null ? linkToStart(lecture) : null
   if (link === null) return sections
   const contents = lessonStarts(lecture.lessons).map(({ title }) => title)
   const header = (
-    <Header title={lecture.title} url={request.page + link}>
+    <Header title={lecture.title} url={addressAt(request.page, link)}>
       <p>{contents.join(' · ')}</p>
     </Header>
   )
@@ -126,7 +131,7 @@ export async function printHandout(
 ): Promise<void> {
   const isLecture = 'lessons' in subject
   const sections = await (isLecture
-    ? lectureSections(studentsLecture(subject, request.disclosure), request, signal)
+    ? lectureSections(subject, request, signal)
     : lessonSections(subject, request, signal))
   signal.throwIfAborted()
   const holder = document.body.appendChild(document.createElement('article'))

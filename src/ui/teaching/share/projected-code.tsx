@@ -1,13 +1,14 @@
 /** What the class sees of Share in Present: a QR code that can be scanned from the back row. */
 
 import type { ReactElement } from 'react'
+import type { StudentsAddress } from '../../../sharing/links/students-link.ts'
 import { Button } from '../../drawing/controls/button.tsx'
 import { Dialog } from '../../site/dialogs/dialog.tsx'
 import { LinkField } from './link-field.tsx'
 import { QrCode } from './qr-code.tsx'
 
 interface Props {
-  readonly url: string
+  readonly url: StudentsAddress
   /** Says who cannot open the link. */
   readonly warning: string
   /** Shows the rest of Share. */

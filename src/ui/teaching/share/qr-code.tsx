@@ -1,5 +1,6 @@
 import { type ReactElement, useId } from 'react'
 import { encode } from 'uqr'
+import type { StudentsAddress } from '../../../sharing/links/students-link.ts'
 import { Button } from '../../drawing/controls/button.tsx'
 
 /** A denser code can be scanned only if it is large. */
@@ -8,7 +9,7 @@ export const QR_MAX_LENGTH = 300
 export const LARGE_QR_MAX_LENGTH = 1400
 
 interface Props {
-  readonly url: string
+  readonly url: StudentsAddress
   /** Says who cannot open the link. The large code covers the dialog, so it repeats this. */
   readonly warning: string
 }
@@ -42,7 +43,7 @@ export function ShareCode({ url, warning }: Props): ReactElement | null {
   )
 }
 
-export function QrCode({ url }: { readonly url: string }): ReactElement | null {
+export function QrCode({ url }: { readonly url: StudentsAddress }): ReactElement | null {
   if (url.length > LARGE_QR_MAX_LENGTH) return null
   const { data, size } = encode(url, { border: 4 })
   const dots = data.flatMap((row, y) => row.map((on, x) => (on ? `M${x} ${y}h1v1h-1z` : '')))

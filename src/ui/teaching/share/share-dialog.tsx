@@ -2,8 +2,9 @@
 
 import { type ReactElement, useId, useMemo, useState } from 'react'
 import { fitsLink, tooManyFaults } from '../../../sharing/links/interventions.ts'
-import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { decodeLink, encodeLink, encodeStudentsLink } from '../../../sharing/links/link.ts'
 import { withoutScenarioId } from '../../../sharing/links/students-copy.ts'
+import { addressAt, type StudentsAddress } from '../../../sharing/links/students-link.ts'
 import { type Disclosure, WITHOUT_NOTES } from '../../../sharing/links/students-steps.ts'
 import { ShareNote } from '../../authoring/protocol/share-note.tsx'
 import { Dialog } from '../../site/dialogs/dialog.tsx'
@@ -61,19 +62,23 @@ export const sharedState = (state: AppState): AppState =>
   isAuthorsChallenge(state) || isPrivatePage(state) ? state : forHandingIn(state)
 
 /** The link for students. */
-export function sharedLink(state: AppState, isFromStart: boolean, disclosure: Disclosure): string {
+export function sharedLink(
+  state: AppState,
+  isFromStart: boolean,
+  disclosure: Disclosure,
+): StudentsAddress {
   const [{ document, lecture }, here] = [state, linkOnScreen(state)]
-  if (!document || !here) return ''
+  if (!document || !here) return encodeStudentsLink(null)
   if (isFromStart && isSharedAsSession(state))
-    return encodeLink(forStudents(emptySessionLink(state, here), disclosure))
+    return encodeStudentsLink(forStudents(emptySessionLink(state, here), disclosure))
   const ofLecture = isFromStart && lecture && linkToStart(studentsLecture(lecture, disclosure))
   const link = isFromStart ? fromStart(here, document, mainInputs(state, document)) : here
-  return ofLecture || encodeLink(forStudents(link, disclosure))
+  return ofLecture || encodeStudentsLink(forStudents(link, disclosure))
 }
 
-export function linkToReplay(state: AppState): string {
+export function linkToReplay(state: AppState): StudentsAddress {
   const here = linkOnScreen(state)
-  return here ? encodeLink(forStudents(replayLink(state, here), WITHOUT_NOTES)) : ''
+  return encodeStudentsLink(here && forStudents(replayLink(state, here), WITHOUT_NOTES))
 }
 
 const LATER_EDITS = 'A later edit needs a new link.'
@@ -152,7 +157,10 @@ function UnrunDialog(): ReactElement {
   const { ownLink } = privatePartsOf(state)
   const page = pageAddress(location.href, parseBase(readPreference('public-address') ?? ''))
   return (
-    <Dialog title={`This ${state.lecture ? 'lecture' : 'scenario'} cannot be shared or exported yet`} wide>
+    <Dialog
+      title={`This ${state.lecture ? 'lecture' : 'scenario'} cannot be shared or exported yet`}
+      wide
+    >
       <p className="share-warning" role="status">
         {useWhyNotShared()}
       </p>
@@ -182,7 +190,7 @@ function LinkDialog(): ReactElement {
   const isPage = decoded.ok && decoded.state.page !== undefined
   const [base, setBase] = useState(() => readPreference('public-address') ?? '')
   const page = pageAddress(location.href, parseBase(base))
-  const url = page + link
+  const url = addressAt(page, link)
   const fits = fitsLink(state.inputs?.interventions ?? [])
   const [isForClass, setForClass] = useState(state.presenting)
   const { lecture } = state
@@ -206,7 +214,9 @@ function LinkDialog(): ReactElement {
     >
       {/* In Present the class sees this dialog, and the presenter's outline has the marks. */}
       {lecture?.id !== undefined && !state.presenting ? <UnreadyPages /> : null}
-      {(lecture?.id || isAuthorsChallenge(state)) && !state.presenting ? <ChallengeWarnings /> : null}
+      {(lecture?.id || isAuthorsChallenge(state)) && !state.presenting ? (
+        <ChallengeWarnings />
+      ) : null}
       <div className="share-link">
         <div>
           <p>

@@ -27,7 +27,7 @@ import { storedLectures } from '../lecture/stored-lecture.ts'
 import { FILES } from './files.ts'
 import { addressOfPage } from './page-link.ts'
 import { linkContents, sharedLink } from './share-dialog.tsx'
-import { studentsLecture } from './students-work.ts'
+import { forStudents, studentsLecture } from './students-work.ts'
 
 const PLAIN = { hasNotes: false }
 const NOTED = { hasNotes: true }
@@ -72,6 +72,31 @@ test('on every page, each link holds no marked word, and with the tick only the 
     expect(pageText(student.state()).caption).toBe(pageText(state).caption)
     expect(student.state().run.summary.fingerprint).toBe(state.run.summary.fingerprint)
   }
+})
+
+test('a field that nobody has declared public is left out, wherever it is', () => {
+  const marked = (value) => ({ ...value, later: 'SECRETlater' })
+  const question = marked(OWN_STEPS.steps[0].question)
+  const annotation = marked({
+    ...OWN_STEPS,
+    steps: OWN_STEPS.steps.map((step) => marked({ ...step, question })),
+    runs: OWN_STEPS.runs.map(marked),
+  })
+  const link = marked(decodeLink(startLink('two-phase-commit')).state)
+  const lessons = PRIVATE_LECTURE.lessons.map((part) =>
+    marked({ ...part, ...(part.words && { words: part.words.map(marked) }) }),
+  )
+  const lecture = marked({ ...PRIVATE_LECTURE, lessons, index: 1 })
+  const ownScenario = marked({ title: '', instructions: '' })
+  const copies = [{ annotation }, { lecture }, { ownScenario }].map((more) =>
+    forStudents({ ...link, ...more }, NOTED),
+  )
+  expect(copies.map((each) => each.annotation ?? each.lecture ?? each.ownScenario)).toMatchObject([
+    { title: OWN_STEPS.title },
+    { title: PRIVATE_LECTURE.title },
+    { title: '' },
+  ])
+  expect(JSON.stringify([copies, studentsLecture(lecture, NOTED)])).not.toContain('SECRETlater')
 })
 
 test('the students’ file opens for reading, lists no skipped page, and stores nothing', async () => {

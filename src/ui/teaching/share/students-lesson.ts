@@ -35,7 +35,8 @@ export async function studentsLesson(
   if (own.ownScenario && !own.lecture) {
     const rows = await rowsOfSteps(own, stepsOfActions(own))
     if (!rows[0]?.step) throw new Error(rows[0]?.problem)
-    const pages = { title: rows[0].part.title, lessons: runsOfRows(rows).map(partOfRun) }
+    const lessons = runsOfRows(rows).map(partOfRun)
+    const pages = studentsLecture({ title: rows[0].part.title, lessons }, disclosure)
     return own.ownScenario.resolved ? { ...pages, figureAt: (ns) => figureOfPage(own, ns) } : pages
   }
   const edited = lessonWithOwnPages(own)
@@ -48,7 +49,7 @@ export async function studentsLesson(
       fromStart(forStudents(link, disclosure), state.document, undefined),
     )
     const { title } = state.document
-    return { title, lessons: [lecturePart(title, encodeLink(start))] }
+    return studentsLecture({ title, lessons: [lecturePart(title, encodeLink(start))] }, disclosure)
   }
   return openingOnScreen(state, state.document)
 }

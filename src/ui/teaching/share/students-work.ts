@@ -8,6 +8,7 @@ import {
   showsPrivatePage,
   studentsCopy,
 } from '../../../sharing/links/students-copy.ts'
+import type { StudentsLecture, StudentsLink } from '../../../sharing/links/students-link.ts'
 import type { Disclosure } from '../../../sharing/links/students-steps.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { linkStateOf, withAnnotation } from '../../store/links/link.ts'
@@ -19,7 +20,7 @@ export function linkOnScreen(state: AppState): LinkState | null {
   return document && inputs && linkStateOf({ ...state, document, inputs })
 }
 
-export const forStudents = (link: LinkState, disclosure: Disclosure): LinkState =>
+export const forStudents = (link: LinkState, disclosure: Disclosure): StudentsLink =>
   studentsCopy(CARRIER, link, disclosure)
 
 export function isPrivatePage(state: AppState): boolean {
@@ -27,10 +28,10 @@ export function isPrivatePage(state: AppState): boolean {
   return link !== null && showsPrivatePage(CARRIER, link)
 }
 
-export const studentsLecture = <Lecture extends LectureContents>(
-  { id, ...lecture }: Lecture,
+export const studentsLecture = (
+  lecture: LectureContents,
   disclosure: Disclosure,
-): Omit<Lecture, 'id'> => ({ ...lecture, ...lectureForStudents(CARRIER, lecture, disclosure) })
+): StudentsLecture => lectureForStudents(CARRIER, lecture, disclosure)
 
 const PRIVATE_PAGE =
   'Students do not get this page, so it cannot be copied or exported. Go to another page first.'
@@ -52,4 +53,5 @@ export function studentsScenario(state: AppState, disclosure: Disclosure): AppSt
   return { ...state, ...result.source, ...(own.annotation?.challenge && { inputs }) }
 }
 
-export const withoutLecture = ({ lecture, ...link }: LinkState): LinkState => link
+export const withoutLecture = <Link extends LinkState>({ lecture, ...link }: Link): Link =>
+  link as Link

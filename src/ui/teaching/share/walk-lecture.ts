@@ -1,7 +1,7 @@
 /** Goes through the parts of a lecture that are not skipped, for a deck or a handout. */
 
-import type { LectureContents, LecturePart } from '../../../sharing/links/lecture.ts'
 import { isSameLesson, linkOfPart } from '../../../sharing/links/lecture-pages.ts'
+import type { StudentsLecture, StudentsPart } from '../../../sharing/links/students-link.ts'
 import { findScenario } from '../../site/loading/library.ts'
 import type { AppState, Opening } from '../../store/app-state.ts'
 import { mainInputsOf } from '../../store/links/lecture.ts'
@@ -14,7 +14,7 @@ import { lessonOpening, type WalkedLesson, walkLesson } from './walk-lesson.ts'
 import '../../store/links/own-document.ts'
 
 export interface WalkedPart {
-  readonly part: LecturePart
+  readonly part: StudentsPart
   readonly opening: Opening
   /** Null for a challenge or an own page. */
   readonly lesson: WalkedLesson | null
@@ -22,7 +22,7 @@ export interface WalkedPart {
   readonly isOmitted?: boolean
 }
 
-export interface ExportedLecture extends LectureContents {
+export interface ExportedLecture extends StudentsLecture {
   /** If its pages are a scenario's actions: the figure of the page at this instant. */
   readonly figureAt?: (ns: number) => Promise<Figure>
 }
@@ -31,16 +31,16 @@ export interface Walk {
   readonly hasAnswers: boolean
   readonly signal: AbortSignal
   /** Called before each part. */
-  readonly report?: (part: LecturePart) => void
+  readonly report?: (part: StudentsPart) => void
 }
 
 /** Walks all parts of a lesson together, because its steps are numbered through, and one may answer another's question. */
 async function walkParts(
   { figureAt, ...lecture }: ExportedLecture,
-  parts: readonly LecturePart[],
+  parts: readonly StudentsPart[],
   { hasAnswers, signal }: Walk,
 ): Promise<WalkedPart[]> {
-  const [first] = parts as [LecturePart]
+  const [first] = parts as [StudentsPart]
   const read = await readLink(linkOfPart(first), findScenario)
   if (!read.ok) throw new Error(read.sentence)
   const { opening } = read
@@ -68,7 +68,7 @@ async function walkParts(
 }
 
 interface Asked {
-  readonly part: LecturePart
+  readonly part: StudentsPart
   readonly state: AppState
 }
 
@@ -99,9 +99,9 @@ export async function* walkLecture(
   walk: Walk,
 ): AsyncGenerator<WalkedPart> {
   const shown = lecture.lessons.filter(({ isSkipped }) => !isSkipped)
-  const ahead = new Map<LecturePart, WalkedPart>()
+  const ahead = new Map<StudentsPart, WalkedPart>()
   const asked: Asked[] = []
-  async function walkedPart(part: LecturePart): Promise<WalkedPart> {
+  async function walkedPart(part: StudentsPart): Promise<WalkedPart> {
     if (!ahead.has(part)) {
       const parts = shown.filter((each) => isSameLesson(each, part))
       const walked = await walkParts(lecture, parts, walk).catch((error: Error) => {
@@ -113,7 +113,9 @@ export async function* walkLecture(
   }
   for (const [i, part] of shown.entries()) {
     const isAskedLater = async (scenario: string): Promise<boolean> => {
-      const later = shown.slice(i + 1).filter((each) => decodedPart(each)?.inputs.scenario === scenario)
+      const later = shown
+        .slice(i + 1)
+        .filter((each) => decodedPart(each)?.inputs.scenario === scenario)
       for (const each of later) if (questionsIn(await walkedPart(each)).length > 0) return true
       return false
     }

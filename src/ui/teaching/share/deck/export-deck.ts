@@ -5,7 +5,12 @@ import { count } from '../../../../analysis/wording/numbers.ts'
 import { paragraphsOf } from '../../../../base/marked-text.ts'
 import { slugOf } from '../../../../scenario/document/file-names.ts'
 import type { LecturePart } from '../../../../sharing/links/lecture.ts'
-import { linkOfPart } from '../../../../sharing/links/lecture-pages.ts'
+import { encodeStudentsLink } from '../../../../sharing/links/link.ts'
+import {
+  addressAt,
+  addressOfPart,
+  type StudentsLecture,
+} from '../../../../sharing/links/students-link.ts'
 import type { Disclosure } from '../../../../sharing/links/students-steps.ts'
 import { download } from '../../../drawing/controls/download.ts'
 import type { AppState } from '../../../store/app-state.ts'
@@ -114,7 +119,7 @@ async function addParts(
       ? await slidesOfLesson(lesson, request)
       : [
           withNote(
-            await singleSlide(opening, page + linkOfPart(part), signal),
+            await singleSlide(opening, addressOfPart(page, part), signal),
             request.hasAnswers ? part.note : undefined,
           ),
         ]
@@ -150,20 +155,21 @@ function pageOf({ path }: DeckLecture, page: string): string {
 }
 
 /** Its link starts the lecture. */
-function contentsSlide(lecture: DeckLecture, page: string): Slide {
+function contentsSlide(lecture: StudentsLecture, isOwn: boolean, page: string): Slide {
   const starts = lessonStarts(lecture.lessons)
   const caption = starts.map((part, i) => ({ ...plainParagraph(part.title), number: i + 1 }))
-  const link = (lecture.path === null && linkToStart(lecture)) || starts[0]?.link.join('')
-  return { title: lecture.title, caption, isTitle: true, notes: [], url: page + (link ?? '') }
+  const first = lecture.lessons.find((part) => part === starts[0])
+  const link = (isOwn && linkToStart(lecture)) || (first && addressOfPart('', first))
+  const url = addressAt(page, link ?? encodeStudentsLink(null))
+  return { title: lecture.title, caption, isTitle: true, notes: [], url }
 }
 
 export async function exportLecture(own: DeckLecture, request: DeckRequest): Promise<string> {
   const lecture = studentsLecture(own, request.disclosure)
-  const { path: _, ...contents } = lecture
-  const page = pageOf(lecture, request.page)
+  const page = pageOf(own, request.page)
   const deck = new Deck(lecture.title, colourOf)
   deck.beginSection(lecture.title)
-  deck.add(contentsSlide(lecture, page), null)
-  const omitted = await addParts(deck, contents, { ...request, page })
+  deck.add(contentsSlide(lecture, own.path === null, page), null)
+  const omitted = await addParts(deck, lecture, { ...request, page })
   return save(deck, slugOf(lecture.title), omitted, request)
 }

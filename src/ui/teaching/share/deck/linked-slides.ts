@@ -1,5 +1,7 @@
 /** The one slide of a lecture's challenge or own page, such as an experiment, a rule's demonstration or a Sandbox. */
+
 import { budgetWords } from '../../../../many-runs/search/results/challenge.ts'
+import type { StudentsAddress } from '../../../../sharing/links/students-link.ts'
 import { isByHand } from '../../../../simulation/trace/calls.ts'
 import { experimentProgress } from '../../../experimenting/experiment/experiment-progress.ts'
 import { harmSentence } from '../../../experimenting/experiment/harms.tsx'
@@ -16,7 +18,7 @@ import { captionOf, noticesOf, rulesInNotes, stepSlide, terminalOf } from './les
 import { markedParagraph, plainParagraph, type Slide } from './slide.ts'
 import { drawDiagram } from './slide-picture.tsx'
 
-function experimentSlide(state: AppState, url: string): Slide {
+function experimentSlide(state: AppState, url: StudentsAddress): Slide {
   const explanation = explanationHere(state)
   const result = explanation?.steps.at(-1)
   const title = result?.title ?? titleHere(state) ?? ''
@@ -41,7 +43,7 @@ function experimentSlide(state: AppState, url: string): Slide {
   }
 }
 
-function slideOf(state: AppState, url: string): Slide {
+function slideOf(state: AppState, url: StudentsAddress): Slide {
   const task = challengeHere(state)
   if (!task)
     return isChangedHere(state) ? experimentSlide(state, url) : { ...stepSlide(state), url }
@@ -57,7 +59,7 @@ function slideOf(state: AppState, url: string): Slide {
 /** The slide, and the state that its picture shows if it has one. */
 export async function singleSlide(
   opening: Opening,
-  url: string,
+  url: StudentsAddress,
   signal: AbortSignal,
 ): Promise<Slide & { readonly state?: AppState }> {
   const { document, inputs, entersSandbox, demonstration, isMap } = opening

@@ -6,17 +6,18 @@ import { instantsNote, type MapLine } from '../../../../many-runs/what-if/result
 import { addedAt } from '../../../../many-runs/what-if/results/windows.ts'
 import { runOfStep } from '../../../../scenario/document/story/pictures.ts'
 import { formatIntervention } from '../../../../sharing/links/interventions.ts'
+import type { StudentsAddress } from '../../../../sharing/links/students-link.ts'
 import { describeWindow } from '../../../experimenting/what-if/case-words.ts'
 import { type MapPage, MapSvg, mapPages } from '../../../experimenting/what-if/map-pages.tsx'
 import type { AppState } from '../../../store/app-state.ts'
 import { sortedByTime } from '../../../store/changes/added.ts'
 import { isSameRun } from '../../../store/changes/values.ts'
 import { windowName } from '../../../store/changes/what-if.ts'
-import { linkOf } from '../../../store/links/link.ts'
 import { STORY } from '../../../store/modes/mode.ts'
 import { questionHere } from '../../../store/story/questions.ts'
 import { storyOf } from '../../../store/story/steps.ts'
 import { type LessonMap, lessonMaps, mappedRunSentence } from '../lesson-maps.ts'
+import { addressInLesson } from '../page-link.ts'
 import { renderOffPage } from '../render-off-page.ts'
 import { shownValues, visitRun, type WalkedLesson } from '../walk-lesson.ts'
 import {
@@ -85,17 +86,14 @@ function slidesOfMap(
   const origin = { ...originOf(lesson, map), changes: {} }
   const values = shownValues(lesson)
   const { kind, heading, lines, cases } = map
-  const urlOf = (line?: MapLine): string => {
+  const urlOf = (line?: MapLine): StudentsAddress => {
     const window = line?.windows[0] ? windowName(line.windows[0]) : null
-    return (
-      site +
-      linkOf({
-        ...origin,
-        lecture: null,
-        mode: { kind: 'map', of: STORY },
-        whatIf: { kind, window },
-      })
-    )
+    return addressInLesson(site, {
+      ...origin,
+      lecture: null,
+      mode: { kind: 'map', of: STORY },
+      whatIf: { kind, window },
+    })
   }
   const run = mappedRunSentence(map, values)
   const notices = values

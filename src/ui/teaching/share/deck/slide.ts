@@ -2,6 +2,7 @@
 
 import { asTyped } from '../../../../analysis/wording/marks.ts'
 import { boldParts, paragraphsOf } from '../../../../base/marked-text.ts'
+import type { StudentsAddress } from '../../../../sharing/links/students-link.ts'
 import type { Piece } from '../../../lesson/glossary/find-terms.ts'
 import { type Inks, withInks } from '../../../lesson/glossary/keyword-pieces.ts'
 
@@ -29,7 +30,7 @@ export interface Slide {
   /** The paragraphs of the speaker's notes. */
   readonly notes: readonly string[]
   /** The address of the live page. */
-  readonly url: string
+  readonly url: StudentsAddress
   /** Whether it opens a lesson or a lecture. */
   readonly isTitle?: boolean
   /** Pictures are drawn one at a time, so that the export can report its progress and be cancelled. */
