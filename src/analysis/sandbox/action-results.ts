@@ -45,6 +45,7 @@ export const missingResult = (isPast = false): ActionResult => ({
 
 export const LATER: ActionResult = { state: 'later', words: 'to come' }
 export const DONE: ActionResult = { state: 'done', words: 'done' }
+export const NO_EFFECT: ActionResult = { state: 'failed', words: 'no effect' }
 
 const STRUCK: Partial<Record<ActionName, string>> = {
   lose: 'lost',
@@ -65,8 +66,9 @@ export function missedActions({ inputs, summary }: ActedRun): string[] {
 
 function missedResult(action: Intervention): ActionResult {
   if (isTyped(action)) return { state: 'failed', words: `not typed: ${action.target} is down` }
-  const words = actsOn(action.action, 'message') ? 'no effect: no such message' : 'no effect'
-  return { state: 'failed', words }
+  return actsOn(action.action, 'message')
+    ? { ...NO_EFFECT, words: 'no effect: no such message' }
+    : NO_EFFECT
 }
 
 /** Returns a function that gives the results of the line that is typed at a record. */

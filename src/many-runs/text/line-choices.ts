@@ -81,7 +81,7 @@ export function timedLine(system: System, action: Intervention): string {
   const isMeant = (line: string): boolean => {
     const [step] = parseText(line, system.terminals.length > 0).steps
     const plan = step && planStep(system, step, false)
-    if (typeof plan !== 'object' || plan.kind !== 'act') return false
+    if (typeof plan !== 'object' || plan.kind !== 'act' || plan.rejoins) return false
     return isSameAction({ ...plan.action, time: action.time }, action)
   }
   const lines = wordingsOf(action).map((words) => `${timeWords(action.time)} ${words}`)

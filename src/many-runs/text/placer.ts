@@ -21,6 +21,7 @@ import {
 import type { Plan } from './plan.ts'
 import { restNs } from './rest.ts'
 import { justAfter, type Since } from './results/instants.ts'
+import { healingOnly } from './results/partitions.ts'
 import type { System } from './system.ts'
 import type { Past, TextRuns } from './text-runs.ts'
 
@@ -36,6 +37,8 @@ export interface Placed extends Partial<Absence> {
   /** From where the next line looks for its message or event. */
   readonly since: Since
   readonly action?: Intervention
+  /** The partitions that begin again after its action, which is a heal of only some machines. */
+  readonly restored?: readonly Intervention[]
   /** The message that it strikes, with only the receivers at which it does. */
   readonly message?: NamedMessage
   /** The index of the line whose hold it ends. */
@@ -77,7 +80,9 @@ export class Placer {
 
   past(actions = this.actions()): Past {
     return {
-      actions: actions.filter((each) => each !== undefined).sort((a, b) => a.time - b.time),
+      actions: actions
+        .flatMap((each, i) => (each ? [each, ...(this.lines[i]?.restored ?? [])] : []))
+        .sort((a, b) => a.time - b.time),
       latestNs: Math.max(0, ...this.lines.map((line) => (line && !line.missing ? line.nextNs : 0))),
     }
   }
@@ -173,9 +178,15 @@ export class Placer {
     const line = { ns, nextNs: ns, since }
     if (plan.kind === 'release') return orMissing(this.release(line, plan.message))
     const action = { ...plan.action, time: ns }
-    return plan.kind === 'act'
-      ? { ...line, action }
-      : orMissing(await this.timeout(line, action, plan.timer))
+    if (plan.kind === 'timeout') return orMissing(await this.timeout(line, action, plan.timer))
+    return plan.rejoins ? this.heal(line, action, plan.rejoins) : { ...line, action }
+  }
+
+  private heal(line: Placed, heal: Intervention, machines: readonly string[]): Placed {
+    const earlier = this.past().actions.filter(({ time }) => time <= line.ns)
+    const endsCuts = this.system.networks.length === 1
+    const [action, ...restored] = healingOnly(heal, machines, earlier, endsCuts)
+    return action ? { ...line, action, restored } : line
   }
 
   private strike(fault: Intervention, phrase: Phrase, sinceNs: number): Promise<Placed | Absence> {

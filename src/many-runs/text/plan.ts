@@ -24,7 +24,8 @@ import { type Machine, machineNamed, noSuchMachine, type System } from './system
 
 /** The time of each intervention is still to be found, and for `strike` and `timeout` the target too. */
 export type Plan =
-  | { readonly kind: 'act'; readonly action: Intervention }
+  /** A heal that names machines `rejoins` only those. */
+  | { readonly kind: 'act'; readonly action: Intervention; readonly rejoins?: readonly string[] }
   | { readonly kind: 'timeout'; readonly action: Intervention; readonly timer: string }
   | { readonly kind: 'strike'; readonly action: Intervention; readonly message: Phrase }
   | Extract<Act, { kind: 'release' | 'wait' | 'until' }>
@@ -38,13 +39,19 @@ function refuse(words: string): never {
 const machine = (system: System, word: string): string =>
   machineNamed(system, word)?.name ?? refuse(noSuchMachine(system, word))
 
+const namesIn = (system: System, list: string): string[] =>
+  machineNamed(system, list) ? [list] : list.split(/\s+and\s+|[\s,]+/i).filter(Boolean)
+
 const machinesOf = (system: System, list: string): string[] =>
-  machineNamed(system, list)
-    ? [machine(system, list)]
-    : list
-        .split(/\s+and\s+|[\s,]+/i)
-        .filter(Boolean)
-        .map((word) => machine(system, word))
+  namesIn(system, list).map((word) => machine(system, word))
+
+/** The machines that a `heal` line names. It has none if it names a network, or anything else. */
+function rejoining(system: System, written: string): string[] {
+  const list = written.replace(/^the\s+/i, '')
+  const isNetwork = system.networks.includes(spelledAs(list, system.networks))
+  const areMachines = namesIn(system, list).every((word) => machineNamed(system, word))
+  return areMachines && !isNetwork ? machinesOf(system, list) : []
+}
 
 /** Reads one side of a partition, or both, as in `A B | C`. */
 function isolated(system: System, written: string): string[] {
@@ -196,6 +203,9 @@ function planOf(system: System, { act }: Step, isAsTyped: boolean): Plan {
     return { kind: 'strike', action: faultOf(system, action, 'any/*', amount), message }
   }
   if (act.kind !== 'fault') return act
+  const rejoins = act.action === 'heal' ? rejoining(system, act.target) : []
+  if (rejoins[0])
+    return { kind: 'act', action: faultOf(system, 'heal', rejoins[0], act.amount), rejoins }
   if (act.action !== 'fire') {
     const target = targetNamed(system, act.action as FaultName, act.target)
     return { kind: 'act', action: faultOf(system, act.action, target, act.amount) }

@@ -181,6 +181,19 @@ test('a partition may name both sides', async () => {
   ])
 })
 
+test.each([
+  ['paxos', 'isolate A1; isolate A2; heal A1', ['heal:A1', 'isolate:A2']],
+  ['paxos', 'isolate A1 A2 A3; heal a1 and A3', ['heal:A1', 'isolate:A2']],
+  ['paxos', 'isolate A1; isolate A2; heal A1; meanwhile heal A2', ['heal:A2']],
+  ['paxos', '9 ms isolate A3; 1 ms isolate A1 A2; 5 ms heal A1', ['heal:A1', 'isolate:A2']],
+  ['paxos', 'isolate A1; heal A2', []],
+  ['whole-system', 'cut the cable at 250 m; isolate P1; heal P1', ['heal:P1', 'cut:cable=250']],
+])('in %s, the last line of “%s” heals only what it names', async (system, text, actions) => {
+  const { inputs, lines, words } = await run(system, ...text.split('; '))
+  expect(actionsOf({ inputs, lines: lines.slice(-1) })).toEqual(actions)
+  expect(words.at(-1)).toBe(actions.length > 0 ? 'done' : 'no effect')
+})
+
 test('the events that are offered read as English, and each has its own instant', async () => {
   const lines = ['C begin T', 'C write T a 1', 'C commit T']
   const text = ['system two-phase-commit', ...lines, 'wait until '].join('\n')

@@ -104,6 +104,8 @@ function readingsOf(document: ScenarioDocument, text: string, options: ResolveOp
 const tooLate = (limitNs: number): string =>
   `this line comes too late, because this Sandbox’s run ends after ${shortTime(limitNs)}`
 
+const TOO_MANY = `a scenario has at most ${LIMITS.actions} operations and faults`
+
 /** Refuses what is past a limit, before any line is simulated. */
 function checkLimits(reading: Reading, { lastNs }: System, planned: readonly PlannedStep[]): void {
   const counts = { typed: 0, others: 0, waits: 0 }
@@ -115,8 +117,7 @@ function checkLimits(reading: Reading, { lastNs }: System, planned: readonly Pla
       (typeof start === 'number' ? start : earliestNs) + (plan.kind === 'wait' ? plan.ns : 0)
     if (counts.typed + reading.runs.empty.interventions.length > TYPED_LINES_MAX)
       refuse(reading, line, `a scenario has at most ${TYPED_LINES_MAX - 1} lines for its shells`)
-    if (counts.others > LIMITS.actions)
-      refuse(reading, line, `a scenario has at most ${LIMITS.actions} operations and faults`)
+    if (counts.others > LIMITS.actions) refuse(reading, line, TOO_MANY)
     if (counts.waits > TYPED_LINES_MAX)
       refuse(reading, line, `a scenario has at most ${TYPED_LINES_MAX} waits and releases`)
     if (earliestNs > lastNs) refuse(reading, line, tooLate(lastNs))
@@ -193,6 +194,8 @@ async function placeAll(reading: Reading, placer: Placer): Promise<void> {
       reading.runs.setupEndNs = placer.lines[i]?.ns ?? 0
     if ((placer.lines[i]?.ns ?? 0) > placer.system.lastNs)
       refuse(reading, step.line, tooLate(placer.system.lastNs))
+    if (placer.past().actions.filter((each) => !isTyped(each)).length > LIMITS.actions)
+      refuse(reading, step.line, `${TOO_MANY}, with the partitions that a heal leaves open`)
   }
 }
 
@@ -217,14 +220,14 @@ async function resolveRun(reading: Reading, placer: Placer): Promise<ResolvedRun
   if (late >= 0) refuse(reading, steps[late]?.line, tooLate(limitNs))
   const inputs = { ...runs.inputsOf(past), ...(horizonNs !== undefined && { horizonNs }) }
   const last = lines.at(-1)
-  const isChosen = last && !last.action && !last.missing && last.releases === undefined
+  const isChosen = last && !last.missing && ['wait', 'until'].includes(steps.at(-1)?.act.kind ?? '')
   return {
     inputs,
-    lines: lines.map(({ ns, missing, isPast, releases }, i) => {
+    lines: lines.map(({ ns, missing, isPast, releases, restored = [] }, i) => {
       const action = actions[releases ?? i]
       return {
         ns,
-        made: action ? [inputs.interventions.indexOf(action)] : [],
+        made: action ? [action, ...restored].map((each) => inputs.interventions.indexOf(each)) : [],
         ...(missing && { missing }),
         ...(isPast && { isPast }),
       }

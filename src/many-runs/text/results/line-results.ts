@@ -7,6 +7,7 @@ import {
   DONE,
   LATER,
   missingResult,
+  NO_EFFECT,
 } from '../../../analysis/sandbox/action-results.ts'
 import type { Step } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
@@ -31,6 +32,7 @@ export function lineResults(
       const isRelease = steps[i]?.act.kind === 'release'
       if (action && !isRelease) return results.get(action)?.(instant) ?? LATER
       if (cursor.time < ns) return LATER
+      if (steps[i]?.act.kind === 'fault') return NO_EFFECT
       return isRelease ? { ...DONE, words: 'released' } : DONE
     })
   }

@@ -7,6 +7,7 @@ import {
   DONE,
   LATER,
   missingResult,
+  NO_EFFECT,
 } from '../../../analysis/sandbox/action-results.ts'
 import { actionWords } from '../../../analysis/sandbox/event-lines.ts'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'
@@ -104,5 +105,7 @@ export function resultOfRow(
 ): ActionResult | undefined {
   if (press && !line) return press
   if (first) return results.get(first)
-  return hasBegun ? (line?.isMissing ? missingResult(line.isPast) : DONE) : LATER
+  if (!hasBegun) return LATER
+  if (line?.isMissing) return missingResult(line.isPast)
+  return line?.isIdle ? NO_EFFECT : DONE
 }

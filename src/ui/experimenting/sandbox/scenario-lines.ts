@@ -27,6 +27,8 @@ export interface ShownLine {
   /** Its message or event does not occur. */
   readonly isMissing: boolean
   readonly isPast?: true | undefined
+  /** It is a fault that has found nothing to act on, such as the heal of a machine that is not isolated. */
+  readonly isIdle: boolean
 }
 
 const NO_LINES: readonly ShownLine[] = []
@@ -59,6 +61,7 @@ const linesIn = cached(({ text, main }: ResolvedScenario) => {
         actions: act.kind === 'release' ? [] : actions,
         isMissing: missing !== undefined,
         isPast,
+        isIdle: act.kind === 'fault' && made.length === 0,
       }
     })
   })
