@@ -113,6 +113,16 @@ test('a fault on the arrow of a transfer strikes its first frame', async () => {
   expect([actionsOf(found)[1], found.words[1]]).toEqual(['lose:New.room/send1/DATA.9', 'lost'])
 })
 
+test.each([
+  ['pre-copy', []],
+  ['freeze-and-copy', []],
+  ['freeze-and-copy', ['wait until Old freezes the program', 'C call']],
+])('a line waits until %s has copied the program, after %j', async (method, more) => {
+  const lines = [`set method=${method}`, 'Old migrate New', ...more, 'crash Old', 'C call']
+  const { words } = await run('process-migration', ...lines)
+  expect([words[0], words.at(-1)]).toEqual(['moves to New', more.length > 0 ? '2' : '1'])
+})
+
 test('waits count from the line above, and the last chooses the final picture', async () => {
   const { lines, endNs, words } = await run('lost-reply', 'A add 5', 'wait 1 ms', 'wait 1 ms')
   expect([endNs, words[0]]).toEqual([lines[0].ns + 2e6, expect.not.stringMatching(/105/)])

@@ -41,17 +41,20 @@ export function restNs(document: ScenarioDocument, run: ExplainedRun, ns: number
   const { trace } = model
   const finalNs = finalRestNs(document, run, ns)
   if (model.setup.otherUsers) return finalNs
-  const isOpenAt = (time: number): boolean =>
-    model
+  const waitsAt = (time: number): boolean => {
+    const open = model
       .work()
-      .operations.some(
+      .operations.filter(
         ({ start, end, isShared }) =>
           !isShared &&
           trace.time(start) <= time &&
           (end === NONE || trace.time(end) >= time + LONG_WAIT_NS),
       )
+    const current = open.map(({ waits }) => waits?.findLast(({ at }) => trace.time(at) <= time))
+    return open.length > 0 && !current.some((wait) => wait?.isBusy)
+  }
   const waitNs = runsShell(document)
     ? nextStopNs(model, ns, ns)
-    : clockOfRun(document, run, model).lullsNs.find((each) => each >= ns && isOpenAt(each))
+    : clockOfRun(document, run, model).lullsNs.find((each) => each >= ns && waitsAt(each))
   return Math.max(ns, Math.min(finalNs, waitNs ?? finalNs))
 }

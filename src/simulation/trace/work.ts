@@ -71,6 +71,8 @@ export interface Wait {
   readonly words: string
   /** It tells a wait that several operations share, such as a deadlock. It has no full stop. */
   readonly sentence?: string
+  /** The operation is at work meanwhile, as when a migration copies memory, so its run is not at rest. */
+  readonly isBusy?: boolean
 }
 
 export interface Revision {
