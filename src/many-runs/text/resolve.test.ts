@@ -118,7 +118,13 @@ test.each([
   ['freeze-and-copy', []],
   ['freeze-and-copy', ['wait until Old freezes the program', 'C call']],
 ])('a line waits until %s has copied the program, after %j', async (method, more) => {
-  const lines = [`set method=${method}`, 'Old migrate New', ...more, 'crash Old', 'C call']
+  const lines = [
+    `set method=${method} addressSpaceKB=512`,
+    'Old migrate New',
+    ...more,
+    'crash Old',
+    'C call',
+  ]
   const { words } = await run('process-migration', ...lines)
   expect([words[0], words.at(-1)]).toEqual(['moves to New', more.length > 0 ? '2' : '1'])
 })

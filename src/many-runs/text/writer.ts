@@ -92,7 +92,8 @@ export class Writer {
     const isMeant = move.isRelease
       ? releases !== undefined && releases === this.indexes.get(move.action)
       : action && isSameAction({ ...action, time: 0 }, { ...move.action, time: 0 })
-    if (!isMeant) return undefined
+    // A session's heal ends every partition, even if it names a machine, so a new line must not begin any again.
+    if (!isMeant || (!move.step && placer.lines.at(-1)?.restored?.length)) return undefined
     const lateNs = ns - (move.isRelease ? wanted.ns : wanted.action.time)
     // A hold's length is in whole microseconds.
     const hold = placer.lines[releases ?? -1]?.action

@@ -37,7 +37,11 @@ function waitsOf(
   }
   return [
     { at: begun.index, words: 'waits for memory at the destination' },
-    ...steps.map((step) => ({ at: step.index, words: wordsOf(step), isBusy: step.type !== 'moveInDoubt' })),
+    ...steps.map((step) => ({
+      at: step.index,
+      words: wordsOf(step),
+      isBusy: step.type !== 'moveInDoubt',
+    })),
   ]
 }
 
