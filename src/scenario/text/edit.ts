@@ -20,11 +20,11 @@ export function withValues(text: string, word: 'set' | 'compare', values: Values
 
 /** The text with one more label on its last `hide` line, or else on a new one below its headings. */
 export function withHidden(text: string, label: string): string {
-  const { lines, title, system, set, compare } = parseText(text)
+  const { lines, title, system, set, compare, hides } = parseText(text)
   const typed = lines.map(({ from, to }) => text.slice(from, to))
   // A comma would end the entry, and a `#` might begin a comment.
   const entry = label.replace(/,|#(?!\d)/g, ' ').replace(/\s+/g, ' ')
-  const old = lines.findLast((line) => parseText(line.text).hidden.length > 0)
+  const old = hides.at(-1)?.line
   if (old) return typed.with(old.number - 1, reworded(old, `${old.text}, ${entry}`)).join('\n')
   const above = Math.max(0, ...[title, system, set, compare].map((each) => each?.line.number ?? 0))
   return typed.toSpliced(above, 0, `hide ${entry}`).join('\n')

@@ -41,12 +41,19 @@ export const assignmentsIn = (text: string): string[] =>
     .split(/[\s;]+|,(?=[\w-]+=|$)/)
     .filter(Boolean)
 
+/** The labels and machines that follow the word `hide`. */
+export const hiddenIn = (text: string): string[] => text.split(/\s*,\s*/).filter(Boolean)
+
 /** Enough for the names of all machines, or for the longest instruction. */
 const LINE_MAX = 2500
 
 /** `#2` is part of a label, such as `DATA #2`. */
 const COMMENT = /^#.*|(?<=\s)#(?!\d).*/
 const QUOTED = /"(?:\\.|[^"\\])*"|“[^”]*”|(?<![\p{L}\d])(?:'[^']*'|‘[^’]*’)|\\./gu
+
+/** The words as a title or a caption must have them. In these, `\#` stands for a `#`, which would otherwise begin a comment. */
+export const withEscapedHashes = (words: string): string =>
+  words.replace(/(?<=^|\s)#(?!\d)|(?<=\\)#/g, '\\#')
 
 function takeComment(reader: LineReader, hasQuotes: boolean): void {
   const { rest } = reader
@@ -110,7 +117,8 @@ function readStatement(reader: LineReader, context: Context): Statement | string
   if (!keyword || (context.names.includes(word) && !canBeHeading)) return readStep(reader, context)
   takeComment(reader, false)
   reader.takeWord('keyword')
-  const text = reader.rest.trimEnd()
+  const written = reader.rest.trimEnd()
+  const text = word === 'title' || word === 'caption' ? written.replaceAll('\\#', '#') : written
   if (heading && context.headings[heading])
     return isValues
       ? `all values belong on one “${word}” line`
@@ -155,12 +163,8 @@ const joined = (before: string, words: string): string => `${before} ${words}`.t
 /** `isShell` says whether the system has a shell. Without a `system` line, it has. */
 export function parseText(text: string, isShell = systemIn(text) === undefined): ParsedText {
   const context: Context = { isShell, names: namesGivenIn(text), headings: {} }
-  const [lines, steps, hidden, problems]: [TextLine[], Step[], string[], TextProblem[]] = [
-    [],
-    [],
-    [],
-    [],
-  ]
+  const [lines, steps, problems]: [TextLine[], Step[], TextProblem[]] = [[], [], []]
+  const [captions, hides]: [Heading[], Heading[]] = [[], []]
   let instruction = ''
   for (const { 0: written, index: from } of text.matchAll(/(?<=^|\n|\r(?!\n))[^\r\n]*/g)) {
     const { line, statement } = readLine(written, { number: lines.length + 1, from }, context)
@@ -169,14 +173,17 @@ export function parseText(text: string, isShell = systemIn(text) === undefined):
     if (statement === undefined) continue
     if (typeof statement === 'string') problems.push(problemAt(line.number, statement))
     else if ('act' in statement) steps.push({ line, ...statement, caption: '' })
-    else if (statement.word === 'hide')
-      hidden.push(...statement.text.split(/\s*,\s*/).filter(Boolean))
+    else if (statement.word === 'hide') hides.push({ line, text: statement.text })
     else if (statement.word !== 'caption')
       context.headings[statement.word] = { line, text: statement.text }
-    else if (!above || above.isSetup) instruction = joined(instruction, statement.text)
-    else steps[steps.length - 1] = { ...above, caption: joined(above.caption, statement.text) }
+    else {
+      captions.push({ line, text: statement.text })
+      if (!above || above.isSetup) instruction = joined(instruction, statement.text)
+      else steps[steps.length - 1] = { ...above, caption: joined(above.caption, statement.text) }
+    }
   }
-  return { lines, ...context.headings, instruction, hidden, steps, problems }
+  const hidden = [...new Set(hides.flatMap((each) => hiddenIn(each.text)))]
+  return { lines, ...context.headings, instruction, captions, hides, hidden, steps, problems }
 }
 
 /** The text as students get it. It has the same steps. */

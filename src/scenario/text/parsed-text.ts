@@ -86,7 +86,9 @@ export interface ParsedText {
   readonly compare?: Heading | undefined
   /** The captions before the first step. */
   readonly instruction: string
-  /** The labels and machines of the `hide` lines. */
+  readonly captions: readonly Heading[]
+  readonly hides: readonly Heading[]
+  /** The labels and machines of the `hide` lines, each once. */
   readonly hidden: readonly string[]
   readonly steps: readonly Step[]
   /** The lines that are wrong in any system. The resolver finds the others. */

@@ -15,11 +15,22 @@ test.each([
   [
     'system x\nset a=1\ncaption Old\n# mine\ncaption Older\nA get\ncaption Stays',
     { instructions: 'One.\n\nTwo #a #2' },
-    'system x\nset a=1\ncaption One.\ncaption Two ＃a #2\n# mine\nA get\ncaption Stays',
+    'system x\nset a=1\ncaption One.\ncaption Two \\#a #2\n# mine\nA get\ncaption Stays',
   ],
 ])('%j with %j', (text, words, expected) => {
   expect(withWords(text, words)).toBe(expected)
 })
+
+test.each(['Exercise # 3', '# 1 and #2', 'A \\# B', 'C# or \\\\#'])(
+  '%j stays as typed',
+  (words) => {
+    const text = withWords('system x', { title: words, instructions: words })
+    expect(withText({ title: '', instructions: '' }, text)).toMatchObject({
+      title: words,
+      instructions: words,
+    })
+  },
+)
 
 test('students get the last text that had a run, with that text’s title', () => {
   const resolution = {

@@ -2,7 +2,7 @@
 import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { TEXT_MAX } from '../../../scenario/document/loading/plain.ts'
-import { parseText, withoutComments } from '../../../scenario/text/parse.ts'
+import { parseText, withEscapedHashes, withoutComments } from '../../../scenario/text/parse.ts'
 import type { ResolvedText } from '../../../scenario/text/resolved-text.ts'
 import type { OwnScenario, ResolvedScenario } from '../../../sharing/links/state.ts'
 import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
@@ -18,18 +18,16 @@ export const hasRun = (document: ScenarioDocument, { text = '', resolved }: OwnS
   withoutComments(text, runsShell(document)) === resolved?.text &&
   parseText(text, runsShell(document)).problems.length === 0
 
-/** The full-width sign stands for a `#` that would begin a comment. */
+const rowsOf = (words: string): string[] => words.split('\n').flatMap((row) => row.trim() || [])
+
 const linesOf = (keyword: string, words: string): string[] =>
-  words
-    .replace(/(?<=^|\s)#(?!\d)/g, '＃')
-    .split('\n')
-    .flatMap((line) => (line.trim() ? `${keyword} ${line.trim()}` : []))
+  rowsOf(withEscapedHashes(words)).map((row) => `${keyword} ${row}`)
 
 /** Words that are being typed in a field keep their spaces and line breaks, as long as the text says the same. */
 function wordsOf(text: string, typed: Words): Words {
   const { title, instruction } = parseText(text)
   const asTyped = (own: string, read: string): string =>
-    linesOf('', own).join('').trim() === read ? own : read
+    rowsOf(own).join(' ') === read ? own : read
   return {
     title: asTyped(typed.title, title?.text ?? ''),
     instructions: asTyped(typed.instructions, instruction.slice(0, TEXT_MAX)),
