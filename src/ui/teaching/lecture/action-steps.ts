@@ -22,7 +22,7 @@ import type { AppState } from '../../store/app-state.ts'
 import { hasTyped } from '../../store/changes/faults.ts'
 import { replayEndNs, restAfterNs, startOfReplay } from '../../store/modes/replay.ts'
 import { shownTitle } from '../../store/own-scenario.ts'
-import { captionOf, headingOf } from './new-steps.ts'
+import { headingOf } from './new-steps.ts'
 import { shortened } from './outline.ts'
 import { eventsOf } from './step-events.ts'
 
@@ -48,6 +48,17 @@ function decisionsBetween(model: LessonModel, from: number, to: number): string[
 function headingOfRow(model: LessonModel, row: Listed): string {
   const [action] = row.actions
   return row.line || row.press || !action ? nameOfRow(row) : headingOf(model, action)
+}
+
+/** As many words as a step holds, or else a part of one word. It ends with a paragraph if it can. */
+const PAGE = new RegExp(
+  `.{1,${TEXT_LIMITS.prose}}$|.{1,${TEXT_LIMITS.prose}}(?=\\n)|.{1,${TEXT_LIMITS.prose}}(?= )|.{1,${TEXT_LIMITS.prose - 1}}[\\udc00-\\udfff]?`,
+  'gs',
+)
+
+/** Words that one step cannot hold continue in further steps with the same picture. */
+function withContinuations(step: AnnotatedStep): AnnotatedStep[] {
+  return (step.text.match(PAGE) ?? ['']).map((text) => ({ ...step, text: text.trim() }))
 }
 
 /** The page of a row. `silent` are the rows below it that have no page, such as waits, and `isLast` says that no other action shares its instant. */
@@ -97,7 +108,7 @@ function stepOfRow(
     // A diagram begins with the request on which a fault falls.
     from: isShell ? row.time : (waiting.at(-1) ?? row).time,
     title: shortened(headingOfRow(model, row)),
-    text: captionOf([...captions, own, note ? `${run}It ${note}.` : '', ...others]),
+    text: [...captions, own, note ? `${run}It ${note}.` : '', ...others].filter(Boolean).join('\n'),
     ...chartOf(state),
   }
 }
@@ -114,17 +125,16 @@ export function stepsOfActions(state: AppState): AnnotatedStep[] {
   const rows = all.filter(
     ({ actions, time }) => actions.length > 0 && time >= model.trace.setupEndNs,
   )
-  const steps = rows.map((row, i) => {
+  const steps = rows.flatMap((row, i) => {
     const next = rows[i + 1]
     const silent = all.slice(all.indexOf(row) + 1, next && all.indexOf(next))
-    return stepOfRow(state, model, row, { rows, silent, isLast: next?.time !== row.time })
+    const isLast = next?.time !== row.time
+    return withContinuations(stepOfRow(state, model, row, { rows, silent, isLast }))
   })
   const { ownScenario } = state
-  const text = literal(ownScenario?.instructions.trim() ?? '').slice(0, TEXT_LIMITS.prose)
+  const text = literal(ownScenario?.instructions.trim() ?? '')
   if (!ownScenario || (text === '' && steps.length > 0)) return steps
   const time = rows.length > 0 ? startOfReplay(state).time : restAfterNs(state, 0)
-  return [
-    { time: Math.round(time), title: shownTitle(ownScenario), text, ...chartOf(state) },
-    ...steps,
-  ]
+  const first = { time: Math.round(time), title: shownTitle(ownScenario), text, ...chartOf(state) }
+  return [...withContinuations(first), ...steps]
 }
