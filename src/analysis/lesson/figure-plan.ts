@@ -45,6 +45,10 @@ export interface FigurePlan {
   readonly marks: readonly HarmMark[]
   /** The sentence that says what is omitted. It may be empty. */
   readonly note: string
+  /** The sentence that names the lines which do not occur in this run. It may be empty. */
+  readonly absences: string
+  /** The entries of the `hide` lines for which something is left out. */
+  readonly obeyed: ReadonlySet<string>
   /** False for a message that is hidden or periodic. */
   draws(item: Item): boolean
   /** Undefined until there is harm, or the final picture is reached. */

@@ -22,7 +22,7 @@ import { askedIn, type Instant, type OperationRow, rowOf } from './operation-row
 export interface ActionResult {
   readonly state: OperationRow['state'] | 'later'
   readonly words: string
-  /** Says that the line has had to wait for its shell, or which messages or events occur instead of the one that it names. */
+  /** Says that the line has had to wait for its shell, why it has no effect, or which messages or events occur instead of the one that it names. */
   readonly note?: string | undefined
   /** The operation that it has started, which has the reasons. */
   readonly operation?: Operation | undefined
@@ -62,6 +62,18 @@ export function missedActions({ inputs, summary }: ActedRun): string[] {
     .filter(({ action }) => goesOn && (action === 'tear' || action === 'interrupt'))
     .map(interventionName)
   return (summary?.didNotApply ?? []).filter((each) => !waiting.includes(each))
+}
+
+/** Actions of one instant may have the same name, such as two crashes of a machine. Only the later ones then miss. */
+export function isAmong(
+  missed: readonly string[],
+  { inputs }: ActedRun,
+  action: Intervention,
+): boolean {
+  const name = interventionName(action)
+  const later = inputs.interventions.slice(inputs.interventions.indexOf(action) + 1)
+  const repeats = later.filter((each) => interventionName(each) === name)
+  return missed.filter((each) => each === name).length > repeats.length
 }
 
 function missedResult(action: Intervention): ActionResult {
@@ -121,8 +133,8 @@ export function actionResults(run: ActedRun, model: LessonModel): Map<Interventi
         const { state, words } = rowOf(model, asked, instant, missed.includes(name))
         return { state, words, operation: asked.operation }
       }
-    if (missed.includes(name)) return () => missedResult(action)
-    if (summary?.didNotApply.includes(name))
+    if (isAmong(missed, run, action)) return () => missedResult(action)
+    if (isAmong(summary?.didNotApply ?? [], run, action))
       return () => ({ state: 'waiting', words: 'waits for a write' })
     return () => ({ ...DONE, words: STRUCK[action.action] ?? DONE.words })
   }

@@ -196,6 +196,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       'scenario/document',
       'scenario/text',
       'analysis',
+      'explanation/picture-by-hand',
       'sharing/links',
     ],
     types: ['explanation'],

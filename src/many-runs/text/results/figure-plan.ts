@@ -20,12 +20,13 @@ import { isCall } from '../../../simulation/trace/calls.ts'
 import type { ActionName } from '../../../simulation/trace/outcomes.ts'
 import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { type Hiding, hidingIn } from './hiding.ts'
 import { targetOf } from './instants.ts'
 import { awaitedAmong, requestsAmong } from './needed-messages.ts'
 import { endingOf, type FirstPicture, type PlannedRun } from './outcome.ts'
 import { describeValues } from './parameter-values.ts'
-import { wordsOf } from './phrase-words.ts'
-import { earliestNs, setupEndNs } from './setup-end.ts'
+import { quotedList } from './phrase-words.ts'
+import { earliestNs, plainLinesInSetup, setupEndNs } from './setup-end.ts'
 import { undrawnKinds } from './undrawn.ts'
 
 export interface PlanOptions {
@@ -44,7 +45,9 @@ function firstDrawnNs(parsed: ParsedText, resolved: ResolvedRun): number {
 /** A figure begins within the setup if a fault, a violation or its cause lies there. */
 function omittedSetup(parsed: ParsedText, resolved: ResolvedRun, fromNs: number): string[] {
   if (!parsed.steps.some(({ isSetup }) => isSetup)) return []
-  if (fromNs >= setupEndNs(parsed, resolved)) return ['the setup']
+  const plain = plainLinesInSetup(parsed, resolved)
+  if (fromNs >= setupEndNs(parsed, resolved))
+    return [plain.length > 0 ? `the setup, with ${quotedList(plain)}` : 'the setup']
   return fromNs > earliestNs(resolved, 0) ? ['the start of the setup'] : []
 }
 
@@ -136,11 +139,11 @@ function noteOf(parts: readonly (readonly [words: string, names: readonly string
   return lists.length > 0 ? `Omitted: ${lists.join('; ')}.` : ''
 }
 
-/** It tells the author of a misspelt label, or of one that cannot be hidden. */
-const unusedNote = (words: readonly string[]): string =>
-  words.length > 0
-    ? `Nothing can be hidden for ${joinWithAnd(words.map((each) => `“${each}”`))}.`
-    : ''
+/** A comparison would otherwise seem to owe to its values what it owes to a line that only one run has. */
+function absencesOf({ steps }: ParsedText, { lines }: ResolvedRun): string {
+  const absent = steps.flatMap(({ line }, i) => (lines[i]?.missing ? line.text : []))
+  return absent.length > 0 ? `This run lacks ${quotedList(absent)}.` : ''
+}
 
 /** The last message to reach a machine before harm is done there. A periodic one counts only if the harm is done as it arrives. */
 function bringing(model: LessonModel, { at, host }: HarmMark): Item | undefined {
@@ -156,23 +159,8 @@ function bringing(model: LessonModel, { at, host }: HarmMark): Item | undefined 
   )
 }
 
-const machinesNamed = ({ cards }: LessonModel, word: string): LessonNode[] =>
-  cards.filter(({ id, name }) => [id, name].some((each) => wordsOf(each) === wordsOf(word)))
-
-/** The entry of a `hide` line that names this message. */
-const hidingEntry = (
-  model: LessonModel,
-  hidden: readonly string[],
-  { type, label }: Item,
-): string | undefined =>
-  hidden.find(
-    (each) =>
-      type === 'message' &&
-      wordsOf(label).includes(wordsOf(each)) &&
-      machinesNamed(model, each).length === 0,
-  )
-
 interface Choice extends Pick<FigurePlan, 'fromNs' | 'struck' | 'draws'> {
+  readonly hiding: Hiding
   hiddenAs(item: Item): string | undefined
   isPeriodic(item: Item): boolean
   routineKindOf(item: Item): string | undefined
@@ -188,8 +176,9 @@ function chooseMessages(
 ): Choice {
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')
   const needed = new Set(kept.map(({ at }) => at))
+  const hiding = hidingIn(model, parsed.hidden)
   const hiddenAs = (item: Item): string | undefined =>
-    kept.some(({ at }) => at === item.at) ? undefined : hidingEntry(model, parsed.hidden, item)
+    kept.some(({ at }) => at === item.at) ? undefined : hiding.entryOf(item)
   const isPeriodic = ({ type, at }: Item): boolean =>
     type === 'message' && !needed.has(at) && periodicOf(model).has(at)
   const routineKindOf = ({ type, at }: Item): string | undefined =>
@@ -209,7 +198,7 @@ function chooseMessages(
   for (const { at } of requests) needed.add(at)
   const fromNs = requests.reduce((ns, item) => Math.min(ns, sentNs(item)), awaitedNs)
   const struck = distinct([...kept, ...singled]).map(({ at }) => at)
-  return { fromNs, struck, hiddenAs, isPeriodic, routineKindOf, draws }
+  return { fromNs, struck, hiding, hiddenAs, isPeriodic, routineKindOf, draws }
 }
 
 /** `resolved` is what `text` has resolved to for this run. The user may since have added actions to the run. */
@@ -236,13 +225,8 @@ export function figurePlan(
     ...added.map(({ time }) => time),
     ...[...kept, ...marks].map(({ at }) => trace.time(at)),
   )
-  const { fromNs, struck, hiddenAs, isPeriodic, routineKindOf, draws } = chooseMessages(
-    model,
-    parsed,
-    resolved,
-    kept,
-    firstNs,
-  )
+  const choice = chooseMessages(model, parsed, resolved, kept, firstNs)
+  const { fromNs, struck, hiding, hiddenAs, isPeriodic, routineKindOf, draws } = choice
 
   const inView = messages.filter(({ at }) => fromNs <= trace.time(at) && trace.time(at) <= endNs)
   const needed = [
@@ -254,14 +238,14 @@ export function figurePlan(
     ...added.flatMap(({ target }) => hostsIn(model, target)),
     ...hostsOf(inView.filter(draws).flatMap(partiesOf)),
   ])
-  const hidden = parsed.hidden.flatMap((word) => machinesNamed(model, word))
+  const hidden = [...hiding.machines.values()].flat()
   const isIdle = (host: EntityId): boolean => isSaved && inView.length > 0 && !used.has(host)
   const omitted = cards.filter(
     (card) => !needed.includes(card.host) && (hidden.includes(card) || isIdle(card.host)),
   )
   const drawn = new Set(inView.filter(draws).map(nameOf))
   const periodic = inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)
-  const omissions = noteOf([
+  const note = noteOf([
     ['', omittedSetup(parsed, resolved, fromNs)],
     ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
     ['', inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])],
@@ -270,14 +254,23 @@ export function figurePlan(
     [periodic.some((name) => drawn.has(name)) ? 'other periodic' : 'periodic', periodic],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])
-  const unused = parsed.hidden.filter(
-    (word) =>
-      !inView.some((each) => hiddenAs(each) === word) &&
-      !machinesNamed(model, word).some((card) => omitted.includes(card)),
-  )
+  const obeyed = new Set([
+    ...inView.flatMap((each) => hiddenAs(each) ?? []),
+    ...[...hiding.machines].flatMap(([entry, its]) =>
+      its.some((card) => omitted.includes(card)) ? entry : [],
+    ),
+  ])
   const heading = headingOf(document, parsed, run)
-  const note = isSaved ? omissions : `${omissions} ${unusedNote(unused)}`.trim()
+  const notes = { note, absences: absencesOf(parsed, resolved), obeyed }
   const faulty = { struck, late: lateCopies(model, kept, faults), marks }
   const range = { fromNs, endNs, hasSetup: parsed.steps.some(({ isSetup }) => isSetup) }
-  return { ...range, heading, omittedHosts: hostsOf(omitted), ...faulty, note, draws, outcomeAt }
+  return {
+    ...range,
+    heading,
+    omittedHosts: hostsOf(omitted),
+    ...faulty,
+    ...notes,
+    draws,
+    outcomeAt,
+  }
 }

@@ -9,3 +9,12 @@ export function setupEndNs({ steps }: ParsedText, resolved: ResolvedRun): number
 
 export const earliestNs = ({ lines, endNs }: ResolvedRun, first: number): number =>
   Math.min(endNs, ...lines.slice(first).flatMap(({ ns, missing }) => (missing ? [] : ns)))
+
+/** The lines that act within the setup only because a `setup` line stands below them. */
+export function plainLinesInSetup(parsed: ParsedText, resolved: ResolvedRun): string[] {
+  const endNs = setupEndNs(parsed, resolved)
+  return parsed.steps.flatMap(({ line, isSetup }, i) => {
+    const { ns = 0, made = [] } = resolved.lines[i] ?? {}
+    return !isSetup && made.length > 0 && ns < endNs ? line.text : []
+  })
+}

@@ -75,6 +75,14 @@ test('the picture follows the typing, and each line has its result and reasons',
   expect(tab.state().cursor.time).toBe(resolvedRunHere(tab.state()).endNs)
 })
 
+test('a line without an effect says so, at its place among the comments', async () => {
+  const tab = await editorOf(`# Mine.\n${HEAD}hide NOSUCH, ADD\ncrash A\nA add 5`)
+  expect(fatesHere(tab.state()).remarksOn(tab.text())).toMatchObject([
+    { line: 5, words: 'not hidden', sentence: expect.stringContaining('“NOSUCH” and “ADD”') },
+  ])
+  expect(tab.fates().get(7)[0].note).toMatch(/^This line has no effect\. A has crashed/)
+})
+
 test('a wrong line keeps the picture and the other results, and is stored', async () => {
   const tab = await editorOf(LOST)
   const { run } = tab.state()

@@ -9,10 +9,11 @@ import { crossed } from '../../../analysis/wording/crossed.ts'
 import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
 import { lineResults } from '../../../many-runs/text/results/line-results.ts'
+import { type Remark, remarksOn } from '../../../many-runs/text/results/remarks.ts'
 import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { withHorizonOf } from '../../../scenario/document/horizon.ts'
-import { parseText } from '../../../scenario/text/parse.ts'
+import { parseText, withoutComments } from '../../../scenario/text/parse.ts'
 import type { Step } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
@@ -87,6 +88,8 @@ interface Fates {
   readonly steps: readonly Step[]
   /** For each run on screen, one for each step. */
   readonly runs: readonly (readonly Fate[])[]
+  /** The text may have other comments than when it was resolved. After any other edit, it has no remarks until it has run. */
+  readonly remarksOn: (text: string) => readonly Remark[]
 }
 
 const known = cached((_: object): { key?: readonly unknown[]; fates?: Fates | null } => ({}))
@@ -109,8 +112,19 @@ export function fatesHere({
     fatesIn(document, run, main, steps),
     ...(compared && comparison?.kind === 'text' ? [fatesIn(document, other, compared, steps)] : []),
   ]
+  const remarks = (text: string): Remark[] => {
+    const [first, second] = [run, other].map((each) => {
+      const model = lessonModelOf(each)
+      return each && model && { ...each, model }
+    })
+    const hasAllRuns = !compared || runs.length > 1
+    if (!first || !hasAllRuns || withoutComments(text, runsShell(document)) !== resolved.text)
+      return []
+    const others = compared && second ? [{ resolved: compared, run: second }] : []
+    return remarksOn(document, text, [{ resolved: main, run: first }, ...others])
+  }
   last.key = key
-  last.fates = runs.every((each) => each !== null) ? { steps, runs } : null
+  last.fates = runs.every((each) => each !== null) ? { steps, runs, remarksOn: remarks } : null
   return last.fates
 }
 
@@ -136,12 +150,19 @@ export function fatesByLine(
   return found
 }
 
+const warning = (words: string): Outcome => ({ state: 'missing', words: `⚠\ufe0e ${words}` })
+
+export const noteOfRemark = ({ line, words }: Remark): LineNote => ({
+  line,
+  outcomes: [warning(words)],
+})
+
 /** Only an operation can succeed, so a fault that has struck is not shown as a success. */
 function outcomeOf({ state: own, words, note, operation }: Fate): Outcome {
   const state =
     own === 'unconfirmed' && note ? 'missing' : own === 'done' && !operation ? 'plain' : own
   if (state === 'failed') return { state, words: crossed(words, operation?.isWrong) }
-  return { state, words: state === 'missing' ? `⚠\ufe0e ${words}` : words }
+  return state === 'missing' ? warning(words) : { state, words }
 }
 
 /** Beside a wrong result, an operation that only fails is what the safeguard does, such as an abort. */

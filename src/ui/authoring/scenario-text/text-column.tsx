@@ -18,7 +18,14 @@ import { Keeping, ReplayButton } from '../own-scenario/replay-parts.tsx'
 import { hasRun } from '../own-scenario/scenario-text.ts'
 import { followerOf } from './follower.ts'
 import { LineGuide } from './line-guide.tsx'
-import { type Fate, fatesByLine, fatesHere, type LineNote, outcomesOf } from './line-notes.ts'
+import {
+  type Fate,
+  fatesByLine,
+  fatesHere,
+  type LineNote,
+  noteOfRemark,
+  outcomesOf,
+} from './line-notes.ts'
 import { canUndoEdit, type EditorHandle, TextEditor, undoEdit } from './text-editor.tsx'
 import './text-column.css'
 
@@ -129,15 +136,21 @@ export function TextColumn(): ReactElement {
     () => fates && fatesByLine(fates, text ?? '', isShell),
     [fates, text, isShell],
   )
+  const remarks = useMemo(() => fates?.remarksOn(text ?? '') ?? [], [fates, text])
   const notes = useMemo(() => {
     if (!byLine) return null
     const results = [...byLine]
       .filter(([line]) => !problems.some((each) => each.line === line))
       .map(([line, its]): LineNote => ({ line, outcomes: outcomesOf(its, hasInstants) }))
-    return [...results, ...problems.map((each) => noteOfProblem(each, caret))]
-  }, [byLine, problems, hasInstants, caret])
+    return [
+      ...results,
+      ...remarks.map(noteOfRemark),
+      ...problems.map((each) => noteOfProblem(each, caret)),
+    ]
+  }, [byLine, remarks, problems, hasInstants, caret])
   const problem = problems.find(({ line }) => line === caret) ?? problems[0]
   const atCaret = problem?.line === caret ? undefined : byLine?.get(caret)
+  const remark = remarks.flatMap(({ line, sentence }) => (line === caret ? sentence : [])).join(' ')
   return (
     <>
       <header className="text-header">
@@ -163,6 +176,12 @@ export function TextColumn(): ReactElement {
             {problem.sentence}
             <AnnounceText text={problem.sentence} />
           </button>
+        ) : null}
+        {remark ? (
+          <p>
+            {remark}
+            <AnnounceText text={remark} />
+          </p>
         ) : null}
         {atCaret ? <Reasons fates={atCaret} /> : null}
         <Verdicts />

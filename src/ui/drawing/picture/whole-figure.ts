@@ -55,7 +55,8 @@ const WHOLE_FIGURE: WholeFigure = {
   ending({ show: { plan }, model, time, figures }, width, isDiagram) {
     if (!plan) return undefined
     // A system's own figure, such as a ring, chooses what it draws, so the plan's omissions are not its own.
-    const note = figures?.includes('sequence') === false ? '' : plan.note
+    const omissions = figures?.includes('sequence') === false ? '' : plan.note
+    const note = `${plan.absences} ${omissions}`
     const scale = isDiagram ? `Not to scale.${keyOf(plan)(model)}` : ''
     return drawEnding(width, { ...plan, note }, { time, ordinal: -1 }, scale)
   },

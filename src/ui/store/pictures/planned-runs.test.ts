@@ -96,9 +96,7 @@ test('hidden messages and machines are left out, and one line says so', async ()
   expect(chart).not.toMatch(/\b(OK|PREPARE)\b/)
   expect(rows[0].sketch.lanes.map(({ name }) => name)).not.toContain('P3')
   expect(words('Machines')).toContain('P3')
-  expect(words('Outcome')).toMatch(
-    /Omitted: ok and PREPARE; machine P3\. Nothing can be hidden for “NEVER”\.$/,
-  )
+  expect(words('Outcome')).toMatch(/Omitted: ok and PREPARE; machine P3\.$/)
 })
 
 test.each([`${LOST}\nhide REPLY, S, A`, LOST.replace(/^(A|drop)/gm, 'setup $1')])(
