@@ -57,6 +57,7 @@ export function loadFile(
     return loadFile(join(path, name), goal, variables)
   }
   const text = readText(path)
+  if (text.trim() === '') throw new BadInput(`The file ${path} is empty.`)
   const lines = TextFile.read(path, text)
   if (lines) {
     requireNoMakeOptions(path, goal, variables)

@@ -43,6 +43,7 @@ test('a line that does not occur is reported, in a file of any name and encoding
 })
 
 test.each([
+  [' \n', /^The file .* is empty\.\n$/],
   ['system lost-repyl', /^Line 1: .* the nearest is lost-reply\./],
   ['\nsystem parallel-make', /^Line 2: The lesson “parallel-make” has no Sandbox, .* lost-reply/],
   ['system lost-reply\nA ad 5\ncrash X', /^Line 2: .* the nearest is add\. Line 3: /],
