@@ -2,7 +2,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { BEGIN } from '../analysis/cursors.ts'
+import { encodeLink } from '../sharing/links/link.ts'
+import { USUAL_VIEW } from '../sharing/links/state.ts'
 import { command } from '../testing/runs/command.ts'
+import { resolvedText } from '../testing/runs/resolved-text.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'figures-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -87,7 +91,74 @@ test.each([
   ['kept', 'off'],
 ])('a line may occur in only one of the runs with the filters %s and %s', async (own, other) => {
   const text = `system lost-reply\nset duplicateTable=${own}\ncompare duplicateTable=${other}\nA add 5\ndrop REPLY\ndrop REPLY 110`
-  expect(await draw(text)).toMatchObject({ status: 0, err: '' })
+  const { status, out, err } = await draw(text)
+  expect([status, err]).toEqual([
+    0,
+    expect.stringMatching(`^Line 6 .run ${own === 'off' ? 2 : 1}.: No such`),
+  ])
+  expect(wordsOf(out).match(/This run lacks “drop REPLY 110”/g)).toHaveLength(1)
+})
+
+test.each([
+  [
+    'lamport-clocks; compare clock=vector; P1 send P2; hold Tm = 1; P1 send P3',
+    /^Line 4 \(run 2\): No such message/,
+    'This run lacks “hold Tm = 1”.',
+  ],
+  ['lost-reply; set lossPercent=30; A get', /^Line 2: The run does not use “lossPercent”\.\n$/],
+  ['lost-reply; set seed=1 Seed=2; A get', /^Line 2: Only the last value of “Seed” counts\.\n$/],
+  ['lost-reply; set seed=2; compare seed=2; A get', /^Line 3: Both runs have the same values/],
+  [
+    'causal-multicast; hide P2, NOSUCH; P1 multicast q; delay q to P3 by 50 ms',
+    /^Line 2: Nothing is hidden for “P2” and “NOSUCH”/,
+  ],
+  ['consistent-hashing; hide N8; N1 lookup 54', /^Line 2: .* ignores “hide”/],
+  [
+    'lost-reply; A add 5; setup A add 7; A get',
+    /^Line 3: .* counts as setup, including “A add 5”/,
+    'Omitted: the setup, with “A add 5”.',
+  ],
+  ['lost-reply; crash A; A add 5', /^Line 3: This line has no effect\. A has crashed/],
+  ['lost-reply; crash A; meanwhile crash A', /^Line 3: This line has no effect\.\n$/],
+  ['paxos; isolate A1; heal A7', /^Line 3: There is no machine or network “A7”/],
+  [
+    'causal-multicast; P1 multicast q; hold q; release q to P2',
+    /^Line 4: The message is held as a whole/,
+  ],
+  [
+    'lost-reply; title Exercise \\# 3 # new; A get; caption Call # 1',
+    /^Line 2: The title ends at “#”.*\nLine 4: The caption ends at “#”/,
+    'Exercise # 3',
+  ],
+  [`lost-reply${`; caption ${'a '.repeat(1100)}`.repeat(2)}; A get`, /^Line 2: .* first 4000 char/],
+])('text %# is drawn, and says what its line does', async (lines, sentence, words = '') => {
+  const { status, out, err } = await draw(`system ${lines.replaceAll('; ', '\n')}`)
+  expect([status, err]).toEqual([0, expect.stringMatching(sentence)])
+  expect(wordsOf(out)).toContain(words)
+})
+
+test.each([
+  ['hide NAME', 0],
+  ['A wrong', 2],
+])('10,000 lines such as “%s” give a short answer', async (line, status) => {
+  const lines = Array.from({ length: 10_000 }, (_, i) => `${line}${i}`)
+  const answer = await draw(LOST + lines.join('\n'))
+  expect(answer.status).toBe(status)
+  expect(answer.err.match(/Line \d+:/g)).toHaveLength(20)
+  expect(answer.err).toMatch(/Only the first 20 of 10000 problems are listed\.\n$/)
+})
+
+test('a link is drawn with its stored run, even if its text would now run differently', async () => {
+  const text = 'system process-migration\nOld migrate New\ncrash Old'
+  const [{ inputs, lines, endNs }] = (await resolvedText(text.replace('crash', '99 ms crash'))).runs
+  const resolved = { text, main: { inputs, lines, endNs } }
+  const ownScenario = { title: '', instructions: '', text, resolved }
+  const link = encodeLink({ inputs, ownScenario, cursor: BEGIN, selection: null, view: USUAL_VIEW })
+  const losesProgram = ({ out }) => /This violates/.test(wordsOf(out))
+  expect([await command('draw', '--link', link), await draw(text)].map(losesProgram)).toEqual([
+    true,
+    false,
+  ])
 })
 
 test('another format, a lesson and a link without a text are refused', async () => {

@@ -4,7 +4,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { forXml } from '../base/xml-text.ts'
 import { recordRun } from '../many-runs/what-if/recorded-run.ts'
-import { parseText } from '../scenario/text/parse.ts'
+import { runsShell } from '../scenario/document/by-hand.ts'
+import { parseText, withoutComments } from '../scenario/text/parse.ts'
+import type { ResolvedText } from '../scenario/text/resolved-text.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
 import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 import { figureSvg } from '../ui/teaching/share/figure/figure-svg.tsx'
@@ -30,6 +32,8 @@ interface Source {
   readonly file: TextFile
   /** The run of a link. */
   readonly present?: RunInputs
+  /** What the text of a link resolved to when it was last edited. Another release may read its lines differently. */
+  readonly stored?: ResolvedText
 }
 
 function sourceInFile(path: string): Source {
@@ -49,7 +53,12 @@ async function sourceInLink(address: string): Promise<Source> {
     )
   if (resolved && !isDeepStrictEqual(inputs.interventions, resolved.main.inputs.interventions))
     process.stderr.write('The link’s run differs from its text, and only the text is drawn.\n')
-  return { file: new TextFile(document, text), present: inputs }
+  const hasRun = resolved && withoutComments(text, runsShell(document)) === resolved.text
+  return {
+    file: new TextFile(document, text),
+    present: inputs,
+    ...(hasRun && { stored: resolved }),
+  }
 }
 
 export async function draw(argv: readonly string[]): Promise<Printed> {
@@ -61,19 +70,25 @@ export async function draw(argv: readonly string[]): Promise<Printed> {
     throw new BadInput(
       `The figure is an SVG, so --out takes a name that ends in .svg, not “${out}”.`,
     )
-  const { file, present } =
+  const { file, present, stored } =
     path === undefined ? await sourceInLink(address ?? '') : sourceInFile(path)
   const { document, text } = file
-  const { main, compared } = await file.resolved({ values: overridesOf(values, document), present })
+  const keepsValues = values.set === undefined && values.seed === undefined
+  const { main, compared } =
+    (keepsValues && stored) ||
+    (await file.resolved({ values: overridesOf(values, document), present }))
   // Nobody watches a build, so a figure that lacks a line's fault would go unnoticed.
-  const absences = file.absences(main, compared)
-  if (absences.length > 0) throw new BadInput(absences.join(' '))
+  file.requireOccurring({ main, compared })
   const runs: FigureRun[] = []
   for (const resolved of compared ? [main, compared] : [main]) {
     const setupEndNs = file.setupEndNs(resolved)
     const run = await recordRun(document, resolved.inputs, undefined, undefined, { setupEndNs })
     runs.push({ run, resolved, cursor: { time: resolved.endNs, ordinal: -1 } })
   }
+  await file.warn(
+    { main, compared },
+    runs.map(({ run }) => run),
+  )
   const title = parseText(text).title?.text ?? ''
   const figure = await scenarioFigure({ document, title, text, runs, hasMachines: machines })
   const svg = `${forXml(renderToStaticMarkup(figureSvg(figure)))}\n`

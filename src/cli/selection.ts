@@ -124,7 +124,7 @@ async function source(
         )
   if (!(document instanceof TextFile)) return { document, inputs: defaultInputs(document) }
   const resolved = await document.resolved({ values: overridesOf(values, document.document) })
-  for (const sentence of document.absences(resolved.main)) process.stderr.write(`${sentence}\n`)
+  await document.warn(resolved)
   return {
     document: document.document,
     inputs: resolved.main.inputs,

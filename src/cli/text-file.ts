@@ -4,6 +4,8 @@ import { basename } from 'node:path'
 import { NS_PER_MS } from '../base/time-units.ts'
 import type { TextMemory } from '../many-runs/text/memory.ts'
 import type { Resolution, ResolveOptions } from '../many-runs/text/resolve.ts'
+import type { PlannedRun } from '../many-runs/text/results/outcome.ts'
+import type { TextRun } from '../many-runs/text/results/remarks.ts'
 import { setupEndNs } from '../many-runs/text/results/setup-end.ts'
 import { runsShell } from '../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
@@ -14,6 +16,15 @@ import type { ResolvedRun, ResolvedText } from '../scenario/text/resolved-text.t
 import { isTextFile, systemProblem } from '../scenario/text/text-file.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
 import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+
+const SENTENCES_MAX = 20
+
+/** A file that is wrong throughout would otherwise fill the terminal. */
+function firstOf(sentences: readonly string[]): readonly string[] {
+  if (sentences.length <= SENTENCES_MAX) return sentences
+  const limit = `Only the first ${SENTENCES_MAX} of ${sentences.length} problems are listed.`
+  return [...sentences.slice(0, SENTENCES_MAX), limit]
+}
 
 export class TextFile {
   readonly document: ScenarioDocument
@@ -48,7 +59,7 @@ export class TextFile {
   async resolved(options: ResolveOptions): Promise<ResolvedText> {
     const resolution = await this.resolution(options)
     if (resolution.ok) return resolution.resolved
-    throw new BadInput(resolution.problems.map(({ sentence }) => sentence).join(' '))
+    throw new BadInput(firstOf(resolution.problems.map(({ sentence }) => sentence)).join(' '))
   }
 
   setupEndNs(resolved: ResolvedRun): number {
@@ -78,10 +89,28 @@ export class TextFile {
     return { lines, finalMs: resolved.endNs / NS_PER_MS }
   }
 
-  /** A sentence for each line that occurs in neither of these runs. */
-  absences(main: ResolvedRun, compared?: ResolvedRun): string[] {
+  /** Refuses a text with a line that occurs in neither run. */
+  requireOccurring(resolved: ResolvedText): void {
     const { steps } = parseText(this.text, runsShell(this.document))
-    return absencesIn(steps, { main, compared })
+    const absences = absencesIn(steps, resolved)
+    if (absences.length > 0) throw new BadInput(firstOf(absences).join(' '))
+  }
+
+  /** Says on standard error which lines have no effect, or not the one that they seem to have. */
+  async warn(
+    { main, compared }: ResolvedText,
+    recorded: readonly PlannedRun[] = [],
+  ): Promise<void> {
+    const [{ warningsOf }, memory] = [await import('./text-warnings.ts'), await this.remembered()]
+    const runOf = async (resolved: ResolvedRun, i: number): Promise<TextRun> => ({
+      resolved,
+      run:
+        recorded[i] ??
+        (await memory.runOf(this.document, resolved.inputs, undefined, this.setupEndNs(resolved))),
+    })
+    const runs = [await runOf(main, 0), ...(compared ? [await runOf(compared, 1)] : [])] as const
+    for (const sentence of firstOf(warningsOf(this.document, this.text, runs)))
+      process.stderr.write(`${sentence}\n`)
   }
 
   private async remembered(): Promise<TextMemory> {
