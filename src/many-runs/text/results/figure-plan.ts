@@ -238,39 +238,26 @@ export function figurePlan(
     ...added.flatMap(({ target }) => hostsIn(model, target)),
     ...hostsOf(inView.filter(draws).flatMap(partiesOf)),
   ])
-  const hidden = [...hiding.machines.values()].flat()
   const isIdle = (host: EntityId): boolean => isSaved && inView.length > 0 && !used.has(host)
   const omitted = cards.filter(
-    (card) => !needed.includes(card.host) && (hidden.includes(card) || isIdle(card.host)),
+    (card) => !needed.includes(card.host) && (hiding.machines.includes(card) || isIdle(card.host)),
   )
   const drawn = new Set(inView.filter(draws).map(nameOf))
   const periodic = inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)
+  const hiddenLabels = inView.flatMap((each) => hiddenAs(each) ?? [])
   const note = noteOf([
     ['', omittedSetup(parsed, resolved, fromNs)],
-    ['', inView.flatMap((each) => hiddenAs(each) ?? [])],
+    ['', hiddenLabels],
     ['', inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])],
     ['', busyOmissions(model, inView)],
     ['', undrawnKinds(model, fromNs, endNs, drawn)],
     [periodic.some((name) => drawn.has(name)) ? 'other periodic' : 'periodic', periodic],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])
-  const obeyed = new Set([
-    ...inView.flatMap((each) => hiddenAs(each) ?? []),
-    ...[...hiding.machines].flatMap(([entry, its]) =>
-      its.some((card) => omitted.includes(card)) ? entry : [],
-    ),
-  ])
+  const obeyed = new Set([...hiddenLabels, ...hiding.entriesOf(omitted)])
   const heading = headingOf(document, parsed, run)
-  const notes = { note, absences: absencesOf(parsed, resolved), obeyed }
+  const words = { heading, note, absences: absencesOf(parsed, resolved) }
   const faulty = { struck, late: lateCopies(model, kept, faults), marks }
   const range = { fromNs, endNs, hasSetup: parsed.steps.some(({ isSetup }) => isSetup) }
-  return {
-    ...range,
-    heading,
-    omittedHosts: hostsOf(omitted),
-    ...faulty,
-    ...notes,
-    draws,
-    outcomeAt,
-  }
+  return { ...range, ...faulty, ...words, omittedHosts: hostsOf(omitted), obeyed, draws, outcomeAt }
 }

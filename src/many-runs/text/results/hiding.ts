@@ -3,8 +3,9 @@ import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/mod
 import { wordsOf } from './phrase-words.ts'
 
 export interface Hiding {
-  /** The entries that name machines. Such an entry hides no message. */
-  readonly machines: ReadonlyMap<string, readonly LessonNode[]>
+  readonly machines: readonly LessonNode[]
+  /** The entries that name one of these machines. Such an entry hides no message. */
+  entriesOf(machines: readonly LessonNode[]): string[]
   /** The first entry that names this message. */
   entryOf(item: Item): string | undefined
 }
@@ -20,7 +21,11 @@ export function hidingIn({ cards }: LessonModel, hidden: readonly string[]): Hid
   // A figure asks about each of its messages many times.
   const byLabel = new Map<string, string | undefined>()
   return {
-    machines: new Map(entries.flatMap(({ entry, its }) => (its.length > 0 ? [[entry, its]] : []))),
+    machines: entries.flatMap(({ its }) => its),
+    entriesOf: (machines) =>
+      entries.flatMap(({ entry, its }) =>
+        its.some((card) => machines.includes(card)) ? entry : [],
+      ),
     entryOf({ type, label }) {
       if (type !== 'message') return undefined
       if (!byLabel.has(label)) {
