@@ -29,3 +29,12 @@ test.each([
   const { facts } = inspect({ trace, setup, prefix, time }, 'S')
   expect(facts.filter(({ value }) => value === '7').map(({ term }) => term)).toEqual(names)
 })
+
+test('the report of an erased variable is no part of the fingerprint', () => {
+  const { document } = loadDocument({ protocol }, { hosts: HOST_LIMITS.file })
+  const inputs = { interventions: [parseFault('10ms:reboot:S')] }
+  // A run that records nothing reports no variables.
+  expect(trial(document, inputs).summary.fingerprint).toBe(
+    trial(document, inputs, 'nothing').summary.fingerprint,
+  )
+})

@@ -11,7 +11,7 @@ test.each([
   ['Χαμένη απάντηση: γιατί ο διακομιστής εκτελεί την ίδια πράξη δύο φορές;', 3488, 3205],
   ['Потерянный ответ: ЩЮЖ', 1285, 1203],
   ['Příliš žluťoučký kůň, Łódź, Æsir', 1520, 1399],
-])('“%s” is measured within 1 %% in both weights', (text, bold, regular) => {
+])('“%s” is measured within one percent in both weights', (text, bold, regular) => {
   expect(Math.abs(textWidth(text, 100) / bold - 1)).toBeLessThan(0.01)
   expect(Math.abs(textWidth(text, 100, false) / regular - 1)).toBeLessThan(0.01)
 })
