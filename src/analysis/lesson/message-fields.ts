@@ -5,6 +5,8 @@ export interface MessageFields {
   readonly name: string
   /** What it is about, such as a file. */
   readonly subject?: string | undefined
+  /** Its value could be taken for another subject's, so a chart never shows it alone. */
+  readonly keepsSubject?: boolean | undefined
   /** What it carries, such as `90` or `add 100`. Every short form keeps it. */
   readonly value?: string | undefined
   /** The version of its subject. */
@@ -69,17 +71,24 @@ export function labelForms(message: Labelled): string[] {
   return [...new Set([label, ...shorter.filter((form) => form && form.length < label.length)])]
 }
 
-/** The same forms, without those that one of the `others` in its picture has too, although it differs in one of these `fields`. */
+/** The forms that a chart may show. `WRITE savings = 90` that keeps its subject becomes `WRITE savings`, and never `WRITE 90`. */
+function shownForms(message: Labelled): string[] {
+  const { label, name, subject, keepsSubject } = message
+  if (!keepsSubject || !subject) return labelForms(message)
+  return [...new Set([label, withoutNote(message), name ? labelOf({ name, subject }) : label])]
+}
+
+/** Those forms, without the ones that one of the `others` in its picture has too, although it differs in one of these `fields`. */
 export function distinctForms(
   message: Labelled,
   others: readonly Labelled[],
   fields: readonly ('subject' | 'note')[],
 ): string[] {
-  const forms = labelForms(message)
+  const forms = shownForms(message)
   if (forms.length === 1) return forms
   const isRival = (other: Labelled): boolean =>
     other.name === message.name && fields.some((key) => (other[key] || '') !== (message[key] || ''))
-  const taken = new Set(others.filter(isRival).flatMap(labelForms))
+  const taken = new Set(others.filter(isRival).flatMap(shownForms))
   return forms.filter((form, i) => i === 0 || !taken.has(form))
 }
 

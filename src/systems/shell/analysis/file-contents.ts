@@ -1,4 +1,4 @@
-/** Reads the contents of short files from the recorded bytes of packets. No record of a file server has them. */
+/** Reads the contents of one-line files from the recorded bytes of packets. No record of a file server has them. */
 import type { LessonRun, RecordIndex, Trace } from '../../../analysis/api.ts'
 import {
   cached,
@@ -11,18 +11,30 @@ import {
 import { Kind } from '../../../simulation/trace/kinds.ts'
 import { jobsOfCommand } from './jobs.ts'
 import { Code } from './message-codes.ts'
+import { shortened } from './stage-rows.ts'
 import { outputOf } from './work.ts'
 
-/** One line of at most twelve characters. A longer one would not fit on an arrow. */
-const SHORT_LINE = /^(?=\S)(\P{C}{1,12})(?<=\S)\n?$/u
+/** A longer value would not fit on an arrow. */
+const VALUE_CHARACTERS = 12
+const ONE_LINE = /^(?=\S)(\P{C}+)(?<=\S)\n?$/u
 
-const shortLine = (text: string): string | undefined => SHORT_LINE.exec(text)?.[1]
+const onlyLine = (text: string): string | undefined => ONE_LINE.exec(text)?.[1]
 
-/** All that a command prints, if that is short. The number of a background job is no result. */
-export function shortOutputOf(trace: Trace, command: number): string | undefined {
+/** A line as the pictures show it: whole, or its beginning and an ellipsis. */
+export const abridged = (line: string): string => shortened(line, VALUE_CHARACTERS)
+
+export const isShort = (line: string): boolean => abridged(line) === line
+
+/** All that a command prints, if that is one line. The number of a background job is no result. */
+export function printedLineOf(trace: Trace, command: number): string | undefined {
   if (jobsOfCommand(trace, command).some(({ number }) => number)) return undefined
   const texts = outputOf(trace, command).map(({ output }) => output)
-  return shortLine(texts.join(''))
+  return onlyLine(texts.join(''))
+}
+
+export function shortOutputOf(trace: Trace, command: number): string | undefined {
+  const line = printedLineOf(trace, command)
+  return line && isShort(line) ? line : undefined
 }
 
 /** A file as a message carries it. `data` has one character for each byte of UTF-8. */
@@ -33,11 +45,12 @@ export interface CarriedFile {
   readonly data: string
 }
 
-export function shortContentsOf({ type, data }: CarriedFile): string | undefined {
+/** The contents of a file of one line. */
+export function contentsOf({ type, data }: CarriedFile): string | undefined {
   if (type !== 'file') return undefined
   try {
     const escaped = data.replace(/[%\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`)
-    return shortLine(decodeURIComponent(escaped))
+    return onlyLine(decodeURIComponent(escaped))
   } catch {
     // The bytes are no text.
     return undefined
@@ -99,13 +112,13 @@ function filesOf(run: LessonRun, { process, id, proposed, committed }: Attempt):
     .flatMap(({ tid, writes }) => (tid === id ? writes : []))
 }
 
-/** Returns a function that gives the contents of a committed version, if they are short. */
+/** Returns a function that gives the contents of a committed version, if they are one line. */
 export const committedContents = cached((run: LessonRun) => {
   const files = cached((attempt: Attempt) => filesOf(run, attempt))
   return (path: string, version: number): string | undefined => {
     // After the loss of several logs, two commits can have one version, which then does not tell the contents.
     const [writer, other] = writersOf(run.trace).get(versionKey(path, version)) ?? []
     const file = writer && !other && files(writer).find((each) => each.path === path)
-    return file ? shortContentsOf(file) : undefined
+    return file ? contentsOf(file) : undefined
   }
 })

@@ -2,7 +2,7 @@
 import type { Lesson, LessonRecord, RecordIndex } from '../../../analysis/api.ts'
 import { cached, count, groupBy, NONE } from '../../../analysis/api.ts'
 import { remoteServersOf } from '../../../analysis/timeline/session-tracks.ts'
-import { committedContents } from './file-contents.ts'
+import { abridged, committedContents } from './file-contents.ts'
 import { shortened } from './stage-rows.ts'
 import { isInDoubtAbout, transactionWithId } from './transactions.ts'
 import { baseName, directoryOf, isRemote } from './work.ts'
@@ -86,7 +86,7 @@ function withValueOf(lesson: Lesson, server: Server, path: string, at: number): 
   const version = server.versions.get(path) ?? 0
   const value = committedContents(lesson)(path, version)
   if (!value) return undefined
-  const text = `${baseName(path)} = ${value}${replicasDiffer(lesson)(path, at) ? ` (v${version})` : ''}`
+  const text = `${baseName(path)} = ${abridged(value)}${replicasDiffer(lesson)(path, at) ? ` (v${version})` : ''}`
   return text.length <= CHIP_CHARACTERS ? text : undefined
 }
 

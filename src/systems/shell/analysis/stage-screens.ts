@@ -8,14 +8,17 @@ import { jobsOfCommand, toneOfWork } from './jobs.ts'
 import { answersOf, groupCallsOfCommand } from './named-groups.ts'
 import { hostsOf } from './stage-plan.ts'
 import { CRASHED, ON_STAGE, SCREEN_CHARACTERS, shortened } from './stage-rows.ts'
-import { endNoticeOf, failuresOf, lineOf, outputOf } from './work.ts'
+import { baseName, endNoticeOf, failuresOf, lineOf, outputOf } from './work.ts'
 
 const PROMPT = '$ _'
 
 type Ended = LessonRecord<'commandEnded'>
 
 /** A simulated user's command has the name of its bar. Only a name that was typed follows a prompt. */
-function linesOf({ command, line }: LessonRecord<'commandBegun'>): [string, string] {
+function linesOf({
+  command,
+  line,
+}: Pick<LessonRecord<'commandBegun'>, 'command' | 'line'>): [string, string] {
   if (!line.trim()) return [PROMPT, '']
   const name = commandName(line)
   if (isSimulatedCommand(command)) return [line.startsWith(name) ? `$ ${name}` : name, '']
@@ -24,13 +27,18 @@ function linesOf({ command, line }: LessonRecord<'commandBegun'>): [string, stri
   return [text.slice(0, end), text.slice(end).trim()]
 }
 
-const lastOutput = ({ trace }: Lesson, { command, index }: Ended): string | undefined =>
-  outputOf(trace, command)
+/** Without the program or the file that it begins with, which the command names already. Any other beginning is content. */
+function lastOutput({ trace }: Lesson, { command, index }: Ended): string | undefined {
+  const named = lineOf(trace, command)
+    .split(/[\s;|&]+/)
+    .map(baseName)
+  return outputOf(trace, command)
     .findLast((each) => each.index < index)
     ?.output.trim()
     .split('\n')
     .at(-1)
-    ?.replace(/^\S+: /, '')
+    ?.replace(/^(\S+): /, (whole, word: string) => (named.includes(baseName(word)) ? '' : whole))
+}
 
 /** How long a command has taken, or why it has failed. */
 function resultOf(
@@ -59,6 +67,20 @@ export function describeScreens(lesson: Lesson): void {
     lesson.row(at, host, row, [{ text: shortened(text, SCREEN_CHARACTERS), tone }], ON_STAGE)
   const showCommand = (at: RecordIndex, host: string, text: string): void =>
     show(at, host, 'Command', text, toneOfWork(lesson, host))
+  const showOutput = ({ index, host, command }: Ended, output: string): void => {
+    show(index, host, 'Output', output)
+    const line = lineOf(lesson.trace, command)
+    const [text, rest] = linesOf({ command, line })
+    // The output takes the place of the operand, and “$ cat” above “50” would not say which file that is.
+    if (!rest || text.split(' ').length > 2) return
+    const withValue = shortened(`${text} ${rest}`, SCREEN_CHARACTERS)
+    const chip = {
+      text: shortened(text, SCREEN_CHARACTERS),
+      withValue,
+      tone: toneOfWork(lesson, host),
+    }
+    lesson.row(index, host, 'Command', [chip], ON_STAGE)
+  }
   const starts = new Map<string, number>()
   const busy = new Set<string>()
   for (const host of workstations) showCommand(0, host, PROMPT)
@@ -94,7 +116,7 @@ export function describeScreens(lesson: Lesson): void {
       const { begun, ended } = groupCallsOfCommand(lesson.trace, record.command).at(-1) ?? {}
       const answers = begun && ended && ended.index < index && answersOf(begun, ended.answers)
       const last = answers || lastOutput(lesson, record)
-      if (last) show(index, host, 'Output', last)
+      if (last) showOutput(record, last)
     }
   }
 }

@@ -1,23 +1,25 @@
 /** What the session's messages carry, and what its machines have, for the Timeline of a Sandbox or a scenario. */
 import type { Lesson, LessonRecord, Packet, RecordIndex } from '../../../analysis/api.ts'
-import { groupBy, NONE } from '../../../analysis/api.ts'
+import { cached, groupBy, NONE } from '../../../analysis/api.ts'
 import type { MessageFields } from '../../../analysis/lesson/message-fields.ts'
 import type { HeldValue, SessionValues } from '../../../analysis/lesson/session-values.ts'
 import { byRecord } from '../../../analysis/lesson/sorted.ts'
 import {
+  abridged,
   bodyAt,
   type CarriedFile,
   committedContents,
+  contentsOf,
+  isShort,
+  printedLineOf,
   type StagedBody,
-  shortContentsOf,
-  shortOutputOf,
 } from './file-contents.ts'
 import { isRefusal } from './message-names.ts'
 import { lossesOf, newVersionsOf, replicasDiffer, whileServing } from './replica-chips.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
 import { HOUSEKEEPING, ROUTINE_REPLY } from './summary.ts'
 import { transactionFinder } from './transactions.ts'
-import { baseName, commandOf, failuresOf } from './work.ts'
+import { baseName, commandOf, failuresOf, isBuild } from './work.ts'
 
 /** The files in a message. A reply is asked only if it succeeds, because that of a failure has another body. */
 function filesIn(lesson: Lesson, { sent, type, request, code }: Packet): readonly CarriedFile[] {
@@ -29,15 +31,47 @@ function filesIn(lesson: Lesson, { sent, type, request, code }: Packet): readonl
   return file ? [file] : []
 }
 
+/** The paths of the files that the session reads or changes. */
+const usedFiles = cached((lesson: Lesson): readonly string[] => {
+  const changed = newVersionsOf(lesson).filter(whileServing(lesson))
+  const sent = roundsOf(lesson)
+    .flatMap(({ exchanges }) => exchanges.flat())
+    .flatMap((packet) => filesIn(lesson, packet))
+    .filter(({ type }) => type === 'file')
+  const paths = [...changed, ...sent].map(({ path }) => path)
+  return [...new Set(paths)].filter((path) => !path.endsWith('/'))
+})
+
+/** Every value then names its file. Otherwise the values 100, 50 and 70 of two files would read as the history of one. */
+const hasSeveralFiles = (lesson: Lesson): boolean => usedFiles(lesson).length > 1
+
+/** Two files with the same name keep their paths. */
+const fileName = (lesson: Lesson, path: string): string =>
+  usedFiles(lesson).some((each) => each !== path && baseName(each) === baseName(path))
+    ? path
+    : baseName(path)
+
 /** A WRITE of several files keeps its label, which counts them. */
 function fieldsOf(lesson: Lesson, packet: Packet): Partial<MessageFields> | undefined {
   const [file, other] = filesIn(lesson, packet)
-  const value = file && !other && shortContentsOf(file)
+  const line = file && !other && contentsOf(file)
   if (file?.type === 'absent' && packet.isReply)
     return { name: 'NO FILE', subject: baseName(file.path) }
-  if (!value) return undefined
+  if (!line) return undefined
+  const { trace } = lesson
+  // The beginning of an object file would only crowd a build's picture.
+  if (
+    !isShort(line) &&
+    isBuild(trace, commandOf(trace, trace.parentOf(packet.exchange), packet.sent))
+  )
+    return undefined
   const differs = packet.request !== 'stage' && replicasDiffer(lesson)(file.path, packet.sent)
-  return { subject: baseName(file.path), value, note: differs ? ` (v${file.version})` : undefined }
+  return {
+    subject: baseName(file.path),
+    keepsSubject: hasSeveralFiles(lesson),
+    value: abridged(line),
+    note: differs ? ` (v${file.version})` : undefined,
+  }
 }
 
 function storedValues(lesson: Lesson): HeldValue[] {
@@ -48,13 +82,18 @@ function storedValues(lesson: Lesson): HeldValue[] {
       const { host, path, version } = record
       // The first files are there from the start.
       const at = isServing(record) || i > 0 ? record.index : 0
-      const [name, value] = [baseName(path), committedContents(lesson)(path, version)]
+      const [name, line] = [fileName(lesson, path), committedContents(lesson)(path, version)]
+      const value = line && abridged(line)
       const note = value && replicasDiffer(lesson)(path, at) ? ` (v${version})` : ''
-      const forms = value
-        ? [`${name} = ${value}${note}`, value + note, value]
+      const [named, bare] = value
+        ? [
+            [`${name} = ${value}${note}`, `${name} = ${value}`],
+            [value + note, value],
+          ]
         : version > 0
-          ? [`${name} v${version}`, `v${version}`]
-          : [`no ${name}`]
+          ? [[`${name} v${version}`], [`v${version}`]]
+          : [[`no ${name}`], []]
+      const forms = hasSeveralFiles(lesson) ? named : [...named.slice(0, 1), ...bare]
       const loss = lossesOf(lesson).find((each) => each.host === host && each.index > at)
       const until = Math.min(own[i + 1]?.index ?? NONE, loss?.index ?? NONE)
       return { at, host, forms, tone: 'strong', file: { path, until } }
@@ -71,13 +110,16 @@ const takenTexts = (lesson: Lesson): HeldValue[] =>
 function resultOf(lesson: Lesson, ended: LessonRecord<'commandEnded'>): HeldValue[] {
   const { trace } = lesson
   const { index: at, host, command, status } = ended
-  const output = shortOutputOf(trace, command)
+  const output = printedLineOf(trace, command)
   if (status === 0 && output) {
-    const isRead = lesson
+    const read = lesson
       .records('quorumReadEnded')
       .filter(({ entity, index }) => index < at && commandOf(trace, entity, index) === command)
-      .some(({ path, version }) => committedContents(lesson)(path, version) === output)
-    return [{ at, host, forms: isRead ? [`reads ${output}`, output] : [output], tone: 'reply' }]
+      .findLast(({ path, version }) => committedContents(lesson)(path, version) === output)
+    if (!read) return isShort(output) ? [{ at, host, forms: [output], tone: 'reply' }] : []
+    const file = hasSeveralFiles(lesson) ? `${fileName(lesson, read.path)} = ` : ''
+    const value = file + abridged(output)
+    return [{ at, host, forms: [`reads ${value}`, value], tone: 'reply' }]
   }
   const failure = failuresOf(trace).findLast((each) => each.command === command)
   return status !== 0 && failure?.word === 'conflict'

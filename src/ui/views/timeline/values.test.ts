@@ -30,10 +30,10 @@ const runAt = (model, cursor, show = { hasValues: true }) => ({
 })
 
 /** It is wide enough for every label's longest form. */
-const chartOf = (run) =>
+const chartOf = (run, width = 6000) =>
   timelineScenes()(
     [run],
-    { width: 6000, height: 700 },
+    { width, height: 700 },
     { tab: 'timeline', timeRange: null, unfolded: [], isLive: true },
   ).panels[0].sketch
 
@@ -69,6 +69,11 @@ function checkChart(session, cursor) {
         const bytes = (label.startsWith('READ') ? bytesOfExchange : bytesAt)(record)
         expect(filesInBytes(bytes), label).toContain(`${name} = ${value}`)
         return /^[A-Z]+/.exec(label)?.[0] ?? 'reply'
+      }
+      if (label.startsWith('reads ')) {
+        const held = SERVERS.map((server) => session.heldAt(server, name, record)?.data)
+        expect(held, label).toContain(`${value}\n`)
+        return 'result'
       }
       const isFirst = record === model.trace.firstAt(fromNs)
       if (!isFirst) expect(changes.find(({ at }) => at === record)?.host).toBe(bar.owner)
@@ -146,11 +151,11 @@ const STALE = [
   type(400, 'echo new > x'),
 ]
 const textsOf = ({ shapes }) => shapes.flatMap(({ text }) => text ?? [])
-const stageOf = (run) =>
+const stageOf = (run, start = 'x ') =>
   sceneOf([run], undefined, { width: 1100, height: 700 })
     .filter(({ sketch }) => sketch.isStage)
     .flatMap(({ sketch }) => textsOf(sketch))
-    .filter((text) => text.startsWith('x '))
+    .filter((text) => text.startsWith(start))
 
 test('a value appears when its server commits it, and has its version where replicas differ', async () => {
   const { model, changes } = await watched({ parameters: { pool: 1 }, interventions: STALE })
@@ -169,7 +174,7 @@ test('a value appears when its server commits it, and has its version where repl
 
 test.each([
   ['echo 123456789012', 'x = 123456789012'],
-  ['echo 1234567890123', 'x v1'],
+  ['echo 1234567890123', 'x = 12345678901…'],
   ['echo 5 €', 'x = 5 €'],
   ['seq 2', 'x v1'],
   ['echo', 'x v1'],
@@ -180,4 +185,43 @@ test.each([
   })
   const { targets } = chartAt(model, { time: model.trace.simulatedNs, ordinal: -1 })
   expect(targets.findLast(({ bar }) => bar?.owner === 'F1').label).toBe(chip)
+})
+
+const endOf = ({ trace }) => ({ time: trace.simulatedNs, ordinal: -1 })
+
+test('among several files, each value names its file at any width', async () => {
+  const { model } = await watched({
+    parameters: { pool: 1, fanOut: 'parallel' },
+    interventions: [
+      type(40, 'echo 100 > savings'),
+      type(400, 'echo 50 > checking'),
+      type(800, 'echo 70 > savings'),
+      type(1200, 'cat checking', 'W2'),
+    ],
+  })
+  const run = runAt(model, endOf(model))
+  for (const width of [390, 700, 950, 1400]) {
+    const values = textsOf(chartOf(run, width)).filter((text) =>
+      /(?<!echo )\b(100|50|70)\b(?! ms)/.test(text),
+    )
+    expect(values.length).toBeGreaterThan(0)
+    expect(values.filter((text) => !/savings = (100|70)|checking = 50/.test(text))).toEqual([])
+  }
+  expect(textsOf(chartOf(run))).toContain('reads checking = 50')
+  expect(stageOf(run, '$ cat')).toEqual(['$ cat check…'])
+})
+
+test('a long line is shown by its beginning, wherever a short one is shown', async () => {
+  const { model } = await watched({
+    parameters: { pool: 1, fileServers: 1 },
+    interventions: [type(40, 'echo balance: 1500 > account'), type(400, 'cat account', 'W2')],
+  })
+  expect(stageOf(runAt(model, endOf(model)), 'balance')).toEqual(['balance: 15…', 'balance: 15…'])
+  expect(textsOf(chartAt(model, endOf(model)))).toEqual(
+    expect.arrayContaining([
+      'WRITE account = balance: 15…',
+      'account = balance: 15…',
+      'reads balance: 15…',
+    ]),
+  )
 })
