@@ -5,8 +5,10 @@ import { countWhile } from '../../base/search.ts'
 import { actsOn } from '../../simulation/trace/actions.ts'
 import { isCall, offersOf } from '../../simulation/trace/calls.ts'
 import type { Cursor } from '../../simulation/trace/cursor.ts'
+import { EntityType } from '../../simulation/trace/entities.ts'
 import { NONE } from '../../simulation/trace/record.ts'
 import { type Intervention, interventionName, isTyped } from '../../simulation/trace/run-inputs.ts'
+import type { Decision } from '../../simulation/trace/work.ts'
 import { withDiagramNames } from '../lesson/diagram-names.ts'
 import type { LessonModel } from '../lesson/model.ts'
 import { injectedIn } from '../lesson/records.ts'
@@ -23,7 +25,7 @@ export interface EventLine {
   readonly cursor: Cursor
   /** It may contain `**bold**`. */
   readonly sentence: string
-  /** The records at which the same happens again before the user's next action. */
+  /** The records at which the same happens again before the user's next action, or within the same exchange. */
   readonly repeats: readonly number[]
   /** A refused call leaves no record, so it shares that of the result before it. */
   readonly isRefusal?: boolean | undefined
@@ -89,10 +91,20 @@ export function eventLinesOf(model: LessonModel, actions: Actions): EventLine[] 
     ...{ kind, sentence, prefix: at + 1, repeats: [] },
     cursor: { time: trace.time(at), ordinal: -1 },
   })
+  // An action begins new lines, but the retries of one exchange keep theirs, so that its count is whole.
+  const lineKeys = new Map<string, string>()
+  const keyOf = ({ at, host, act, reason, isShared }: Decision): string => {
+    const words = `${host} ${act} ${isShared ? withoutNumbers(reason) : reason}`
+    const key = `${countWhile(times, (time) => time <= trace.time(at))} ${words}`
+    const exchange = isShared ? trace.within(trace.entity(at), EntityType.exchange) : NONE
+    if (exchange === NONE) return key
+    const retry = `${exchange} ${words}`
+    if (!lineKeys.has(retry)) lineKeys.set(retry, key)
+    return lineKeys.get(retry) ?? key
+  }
   const alike = groupBy(
     decisions.filter(({ isTiming, isRoutine }) => !isTiming && !isRoutine),
-    ({ at, host, act, reason, isShared }) =>
-      `${countWhile(times, (time) => time <= trace.time(at))} ${host} ${act} ${isShared ? withoutNumbers(reason) : reason}`,
+    keyOf,
   )
   return [
     ...faultSentences(model, actions).map(([at, sentence]) => lineAt(at, 'action', sentence)),
