@@ -15,7 +15,7 @@ import { shortName } from './message-chart.ts'
 import { frameType, isRelayed } from './message-exchange.ts'
 import type { Hop } from './message-hops.ts'
 import type { Journey } from './message-journey.ts'
-import { durationOf, hasCollided } from './message-steps.ts'
+import { durationOf, hasCollided, type Step } from './message-steps.ts'
 
 /** The lesson on what a lost message means to its sender. */
 export const ABOUT_LOSS = 'lost-reply'
@@ -229,29 +229,29 @@ export function messageClauses(model: LessonModel, journey: Journey): Clause[] {
   const isControl = firstOf(trace, exchange, Kind.controlAsked) !== NONE
   const opening = isControl ? (call === 'Send' ? 'calls its kernel' : 'replies') : `calls ${call}`
   const isInside = (at: RecordIndex): boolean => journey.at <= at && at <= journey.end
+  const longestWait = (awaited: Step['awaits']): Step[] =>
+    path
+      .filter(({ awaits }) => awaits === awaited)
+      .sort((a, b) => durationOf(trace, b) - durationOf(trace, a))
+      .slice(0, 1)
   const all = [
     ...moveClauses(model, journey, who),
     ...(original ? [] : [sentence(called, `${who(sender)} ${opening}.`)]),
     ...sendingClauses(model, journey),
-    ...path
-      .filter(({ awaits }) => awaits === 'processor')
-      .slice(0, 1)
-      .map(({ at, place }) =>
-        sentence(
-          at,
-          `The message waits, because ${machineName(model, place)}’s processor has other work.`,
-        ),
+    ...longestWait('processor').map(({ at, place }) =>
+      sentence(
+        at,
+        `The message waits, because ${machineName(model, place)}’s processor has other work.`,
       ),
+    ),
     ...hops.flatMap((hop) => fateClauses(model, hop, journey)),
-    ...path
-      .filter(({ awaits }) => awaits === 'Receive')
-      .slice(0, message.deliveries.some(({ taken }) => taken !== NONE) ? 1 : 0)
-      .map((step) =>
+    ...(message.deliveries.some(({ taken }) => taken !== NONE) ? longestWait('Receive') : []).map(
+      (step) =>
         sentence(
           step.end,
           `The message has waited ${shortTime(durationOf(trace, step))} for its receiver to call Receive.`,
         ),
-      ),
+    ),
     ...outages
       .filter(({ host }) => places.includes(host))
       .map(({ at, host }) => sentence(at, `${machineName(model, host)} crashes.`)),
