@@ -39,6 +39,8 @@ export const Rule = {
 export const FAILS = 'fails: '
 /** The cause of a failure in which the only server with a file does not answer. */
 export const UNREACHABLE = 'no file server'
+/** The rule under which a command fails because no program manager answers for the host that it names. */
+export const silentHostRule = (host: string): string => `${FAILS}${host} does not answer`
 /** The causes that the pictures name. */
 export const PICTURED_CAUSES = {
   noQuorum: 'no quorum',

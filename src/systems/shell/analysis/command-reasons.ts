@@ -5,10 +5,11 @@ import {
   tellUnnoticedWrites,
   unnoticedWrites,
 } from '../../transactions/analysis/unnoticed-writes.ts'
+import { FAILS, silentHostRule } from '../records.ts'
 import type { Activity } from './activity.ts'
 import { namedGroupsOf } from './named-groups.ts'
 import { hostsOf, secondSiteOf } from './stage-plan.ts'
-import { type Transaction, transactionsOf } from './transactions.ts'
+import { attemptName, type Transaction, transactionsOf } from './transactions.ts'
 import { byMachine, isBuild, listOrCount, quotedLine } from './work.ts'
 
 export const commitPointOf = ({ decisions }: Transaction): RecordIndex | undefined =>
@@ -78,13 +79,63 @@ function markRoutine(lesson: Lesson, work: WorkDraft): void {
   work.reword((each) => (steps.has(each.at) ? { ...each, isRoutine: true } : each))
 }
 
+/**
+ * A server that restarts finds every earlier transaction in its log, so each of its decisions names the one that it is about.
+ * So does the end of a doubt that a restart or an inquiry has prolonged. That sets it apart from the same server's commit in a
+ * run without the fault, and an explanation therefore lists it.
+ */
+function nameRecoveries(lesson: Lesson, work: WorkDraft): void {
+  const changes = new Map<RecordIndex, { readonly ending: string; readonly isRoutine: boolean }>()
+  const doubts = new Set<string>()
+  for (const record of lesson.records('recovered', 'inquired', 'decided')) {
+    const { type, index, host } = record
+    const [name, doubt] = [attemptName(lesson.trace, record.name), `${host} ${record.name}`]
+    if (!hostsOf(lesson, 'file-server').includes(host)) continue
+    if (type === 'inquired') doubts.add(doubt)
+    else if (type === 'decided') {
+      if (doubts.has(doubt)) changes.set(index, { ending: name, isRoutine: false })
+    } else if (record.state === 'prepared') {
+      doubts.add(doubt)
+      changes.set(index, { ending: `about ${name}`, isRoutine: false })
+    } else changes.set(index, { ending: `of ${name}`, isRoutine: true })
+  }
+  work.reword((each) => {
+    const change = changes.get(each.at)
+    return change
+      ? { ...each, act: `${each.act} ${change.ending}`, isRoutine: change.isRoutine }
+      : each
+  })
+}
+
+/** A program hears only that no manager answers. It cannot know that a machine such as a file server never has one. */
+export function withUnfitHost({ setup }: Lesson): (decision: Decision) => Decision {
+  const managers = Object.entries(setup.programs ?? {}).filter(
+    ([, { program }]) => program === 'task-manager',
+  )
+  const hasManager = (host: string): boolean =>
+    managers.some(([identity]) => identity.startsWith(`${host}.`))
+  const unfit = new Map(
+    setup.hosts.flatMap(({ name }) =>
+      hasManager(name) ? [] : [[silentHostRule(name).toLowerCase(), name] as const],
+    ),
+  )
+  return (decision) => {
+    const host = unfit.get(decision.rule.toLowerCase())
+    if (!host) return decision
+    const reason = `the command names ${host}, which runs no programs`
+    return { ...decision, reason, rule: `${FAILS}${host} runs no programs` }
+  }
+}
+
 export function describeReasons(
   lesson: Lesson,
   work: WorkDraft,
   programs: readonly Activity[],
 ): void {
   describeCommits(lesson, work)
+  work.reword(withUnfitHost(lesson))
   markRoutine(lesson, work)
+  nameRecoveries(lesson, work)
   for (const { index, host, vote } of transactionsOf(lesson.trace).flatMap(({ votes }) => votes))
     if (vote === 'yes')
       work.timing(index, host, 'waits in doubt', 'after voting YES it may not decide alone')

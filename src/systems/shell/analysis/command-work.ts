@@ -21,11 +21,13 @@ import {
   waiting,
 } from '../../../analysis/api.ts'
 import { requestOf } from '../../../analysis/lesson/packets.ts'
-import type { Wait } from '../../../simulation/trace/work.ts'
+import type { Operation, Wait } from '../../../simulation/trace/work.ts'
 import { FAILS, INTERRUPTED, LAST_STAGE, Rule, UNREACHABLE } from '../records.ts'
-import { commitPointOf } from './command-reasons.ts'
+import { commitPointOf, withUnfitHost } from './command-reasons.ts'
+import { findsDeletion } from './deletions.ts'
 import { shortOutputOf } from './file-contents.ts'
 import { effectOnGroup } from './group-words.ts'
+import { migrationsIn } from './inside/migrations.ts'
 import { type Job, jobsOfCommand, membersOf, runsFrom } from './jobs.ts'
 import { Code } from './message-codes.ts'
 import { inDoubt, type Transaction, transactionsOf } from './transactions.ts'
@@ -159,8 +161,9 @@ function describeReads(
     const record = at === undefined ? undefined : model.trace.read(at)
     if (record?.type !== 'quorumReadEnded') continue
     const file = baseName(record.path)
-    const [act, found] =
-      record.version > 0
+    const [act, found] = findsDeletion(model.trace, record)
+      ? [`finds no ${file}`, `its deletion, v${record.version}, is the newest version on`]
+      : record.version > 0
         ? [`reads ${file} v${record.version}`, 'that is the newest version on']
         : [`finds no ${file}`, 'the file is unknown to']
     because(
@@ -229,6 +232,15 @@ function resultWords(
   return transaction ?? (time ? `done in ${time}` : 'done')
 }
 
+/** Ctrl-C ends the command `migrate`, but not the move, which the two hosts carry out by themselves. */
+function moveDespiteStop(trace: Trace, command: number, end: RecordIndex): Operation['revision'] {
+  const { thawed } =
+    migrationsIn(trace, command).findLast(({ commands: [asking] }) => asking === command) ?? {}
+  if (!thawed?.hasMoved) return undefined
+  const words = `stopped, but the program has moved to ${thawed.host}`
+  return { at: Math.max(end, thawed.index), state: 'failed', words }
+}
+
 function describeCommand(
   lesson: Lesson,
   work: WorkDraft,
@@ -275,6 +287,10 @@ function describeCommand(
       ),
       words: end.status === INTERRUPTED ? `stopped after ${time}` : `${failure}: ${told}`,
       untimedWords: end.status === INTERRUPTED ? 'stopped' : `${verb}: ${told}`,
+      revision:
+        end.status === INTERRUPTED
+          ? moveDespiteStop(lesson.trace, begun.command, end.index)
+          : undefined,
       restsOn,
     })
   } else {
@@ -298,9 +314,8 @@ export function describeCommandWork(lesson: Lesson, work: WorkDraft): void {
   const { trace } = lesson
 
   const number = ({ command }: { readonly command: number }): number => command
-  const decisions = groupBy(trace.notes?.work.decisions ?? [], ({ process = NONE, at }) =>
-    commandOf(trace, process, at),
-  )
+  const stated = (trace.notes?.work.decisions ?? []).map(withUnfitHost(lesson))
+  const decisions = groupBy(stated, ({ process = NONE, at }) => commandOf(trace, process, at))
   const transactions = groupBy(transactionsOf(trace), number)
   const ends = groupBy(lesson.records('commandEnded'), number)
   const reads = groupBy(indexesOf(trace, 'quorumReadEnded'), (at) =>
@@ -308,10 +323,10 @@ export function describeCommandWork(lesson: Lesson, work: WorkDraft): void {
   )
   // A mover states its reason just after the kernel's record.
   const moves = lesson.records('guestFrozen', 'guestThawed').map((move) => {
-    const stated = trace.notes?.work.decisions.find(
+    const reason = stated.find(
       ({ at, host }) => trace.time(at) >= move.time && trace.nameOf(host) === move.host,
     )
-    return { ...move, index: stated?.at ?? move.index }
+    return { ...move, index: reason?.at ?? move.index }
   })
   for (const begun of lesson.records('commandBegun')) {
     const { command, line } = begun

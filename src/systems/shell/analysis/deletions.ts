@@ -1,4 +1,4 @@
-/** Tells a proposed deletion from a write. Their records are alike, so the client states the difference beside the trace. */
+/** Tells a deletion from a write, where it is proposed and where it is read. Their records are alike. */
 import type { LessonRun, Packet, RecordIndex, Trace } from '../../../analysis/api.ts'
 import { cached, countWhile, recordsOf } from '../../../analysis/api.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -10,9 +10,24 @@ const deletionsOf = cached(
     new Set(notes?.work.decisions.filter(({ rule }) => rule === Rule.deletion).map(({ at }) => at)),
 )
 
-/** Whether a `changeWrites` record proposes a deletion. */
+/** Whether a `changeWrites` record proposes a deletion. The client states that beside the trace. */
 export const isDeletion = (trace: Trace, record: RecordIndex): boolean =>
   deletionsOf(trace).has(record)
+
+const storesOf = cached((trace: Trace) =>
+  groupBy(recordsOf(trace, ['replicaStored']), ({ path }) => path),
+)
+
+/** Whether a read has found the mark that a deletion leaves, which has a version like any file. */
+export const findsDeletion = (
+  trace: Trace,
+  read: { readonly path: string; readonly version: number; readonly index: RecordIndex },
+): boolean => {
+  const stored = storesOf(trace)
+    .get(read.path)
+    ?.findLast(({ index, version }) => index < read.index && Math.abs(version) === read.version)
+  return stored !== undefined && stored.version < 0
+}
 
 const proposalsOf = cached((trace: Trace) =>
   groupBy(recordsOf(trace, ['changeProposed', 'changeWrites']), ({ entity }) => entity),

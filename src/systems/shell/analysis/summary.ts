@@ -7,10 +7,12 @@ import type {
   LessonRecord,
   MessageFields,
   Tone,
+  Trace,
 } from '../../../analysis/api.ts'
 import { countWhile, hostName, labelOf, pushTo } from '../../../analysis/api.ts'
 import { isInjected, toneOfPacket } from '../../../analysis/lesson/defaults.ts'
 import { SHELL_PROGRAM } from '../../../simulation/trace/terminal.ts'
+import { findsDeletion } from './deletions.ts'
 import { toneOfReply, withAbsence, withAlias } from './message-names.ts'
 import { type Named, type Round, roundsOf } from './rounds.ts'
 import { packetTopics, transactionFinder } from './transactions.ts'
@@ -127,15 +129,16 @@ function readFields(reads: readonly PlainRead[]): MessageFields {
   return withAbsence({ name: 'READ', subject: names[0], version: file.version })
 }
 
-/** make also asks for the files that it has yet to build, so it may read more than the servers hold. */
-function absentNote(reads: readonly PlainRead[]): string {
-  const versions = new Map(
-    reads.flatMap(({ result }) =>
-      result ? [[baseName(result.path), result.version] as const] : [],
-    ),
+/** A deleted file has a version, and make also asks for the files that it has yet to build. Neither is a file that the servers hold. */
+function absenceOf(trace: Trace, reads: readonly PlainRead[]): Partial<MessageFields> | undefined {
+  const latest = new Map(
+    reads.flatMap(({ result }) => (result ? [[baseName(result.path), result] as const] : [])),
   )
-  const absent = [...versions.values()].filter((version) => version <= 0).length
-  return versions.size > 2 && absent > 0 ? `: ${absent} absent` : ''
+  const files = [...latest.values()]
+  const deleted = files.filter((each) => findsDeletion(trace, each)).length
+  if (files.length === 1 && deleted > 0) return { version: undefined, note: ': absent' }
+  const absent = deleted + files.filter(({ version }) => version <= 0).length
+  return files.length > 2 && absent > 0 ? { note: `: ${absent} absent` } : undefined
 }
 
 function readDescriber(lesson: Lesson): (reads: readonly PlainRead[]) => void {
@@ -170,10 +173,10 @@ function readDescriber(lesson: Lesson): (reads: readonly PlainRead[]) => void {
     )
     const stale = transaction?.stale
     const old = shown.find(({ result }) => result?.path === stale?.path)
-    const [fields, note] = [readFields(shown), absentNote(shown)]
+    const [fields, absence] = [readFields(shown), absenceOf(lesson.trace, shown)]
     lesson.summary(round.first.sent, round.first.from, arrivals.slice(-1), {
       ...fields,
-      ...(note && { note, alias: labelOf(fields) }),
+      ...(absence && { ...absence, alias: labelOf(fields) }),
       via: arrivals.slice(0, -1).map(({ to }) => to),
       stages: stale &&
         old && [{ at: stale.index, text: `READ ${baseName(stale.path)}: stale`, tone: 'loss' }],

@@ -6,6 +6,7 @@ import type { Item } from '../../../../analysis/lesson/model.ts'
 import { requestOf } from '../../../../analysis/lesson/packets.ts'
 import { decisionsAt } from '../../../../analysis/lesson/work.ts'
 import { Rule } from '../../records.ts'
+import { findsDeletion } from '../deletions.ts'
 import {
   changesOf,
   inDoubt,
@@ -119,7 +120,12 @@ export function transactionClauses(
     ...reads
       .filter(({ type, version }) => type === 'quorumReadEnded' && version > 0)
       .map(({ index, path, version }) =>
-        told(index, `${host} reads version ${version} of ${path}.`),
+        told(
+          index,
+          findsDeletion(model.trace, { index, path, version })
+            ? `${host} finds that ${path} has been deleted.`
+            : `${host} reads version ${version} of ${path}.`,
+        ),
       ),
     ...ofAttempts,
     ...recordsOf(model.trace, ['serversSought'], first, last)

@@ -10,7 +10,7 @@ import {
   NO_PROCESS,
   Send,
 } from '../../../../simulation/kernel/api.ts'
-import { FAILS, Rule } from '../../records.ts'
+import { FAILS, Rule, silentHostRule } from '../../records.ts'
 import { SystemFault } from '../faults.ts'
 import { fence, NO_EFFECT } from '../files/fences.ts'
 import type { Volume } from '../files/quorum-store.ts'
@@ -82,13 +82,15 @@ export function* findManager(session: Session, word: string): Step<Pid> {
     session.managers,
     message(Request.whoIsWilling, 0, host),
   )
-  if (!reply && host !== '*' && !(yield* SiteHost(host)))
+  if (!reply && host !== '*' && !(yield* SiteHost(host))) {
+    yield* Because('gives up', `no machine is called ${host}`, `${FAILS}unknown host`)
     throw new Refusal(`${host}: unknown host; @ names a host unless it is quoted`)
+  }
   if (!reply && host !== '*') {
     yield* Because(
       'gives up',
       `the command names ${host}, which does not answer`,
-      `${FAILS}${host} does not answer`,
+      silentHostRule(host),
     )
     throw new SystemFault(`${host}: unknown host, or not responding`)
   }
