@@ -302,3 +302,13 @@ test('a small system has a low stage with legible type, on which a crash has its
   expect(withProgram.stage.isLow).toBeUndefined()
   expect(textsAt(withProgram, 1.5e9)).toEqual(expect.arrayContaining(['sleep', 'workers']))
 })
+
+test('on a phone, the bolt of a crash leaves a workstation’s name legible', async () => {
+  const model = await modelOf({ workstations: 4 }, [typed(0.1, ''), at(0.5, 'crash', 'W3')])
+  const cursor = { time: 1e9, ordinal: -1 }
+  const step = { first: cursor, to: cursor, figures: ['topology'] }
+  const [{ sketch }] = sceneOf([{ model, cursor }], step, PHONE)
+  const name = sketch.shapes.find(({ text }) => text === 'W3').box
+  const bolt = sketch.shapes.find(({ type, fill }) => type === 'path' && fill === 'loss')
+  expect(bolt.origin[0]).toBeGreaterThan(name.x + name.width)
+})

@@ -13,6 +13,7 @@ import {
   centreOf,
   growBox,
   type Listed,
+  overlap,
   type Sketch,
   type Target,
 } from '../sketch.ts'
@@ -118,11 +119,8 @@ function drawShape(
   const name = newName && !crowd ? `${newName} (${node.name})` : nameOf(slot.set, node)
   // The highest number decides for the whole crowd. A user's longer name shrinks to fit.
   const highest = slot.nodes.findLast((each) => /\d$/.test(each.name)) ?? slot.nodes.at(-1)
-  if (!crowd)
-    sketch.text(slot.name, name, {
-      ...style,
-      size: shape === 'node' ? LARGE_TYPE : TYPE + 3,
-    })
+  const nameSize = shape === 'node' ? LARGE_TYPE : TYPE + 3
+  if (!crowd) sketch.text(slot.name, name, { ...style, size: nameSize })
   else if (textWidth(highest?.name ?? '', TYPE) <= style.room) {
     // In a crowd, the second name has a line of its own.
     const size = newName ? SHARED_TYPE : TYPE
@@ -134,9 +132,13 @@ function drawShape(
   const things =
     node === slot.nodes[0] ? drawState(sketch, moment, machine, view, tone === 'strong') : []
   const ring = timer && part !== undefined ? { part } : undefined
-  // In a crowd the name fills the machine, so the bolt stands on its corner.
-  if (isDown)
-    drawBolt(sketch, crowd ? [box.x + box.width - 2, box.y] : centreOf(boltOn(box)), !!crowd)
+  if (isDown) {
+    // Where the name fills the machine, as in a crowd or on a phone, the bolt stands on its corner.
+    const bolt = centreOf(boltOn(box))
+    const nameBox = boxAround(slot.name, textWidth(name, nameSize), nameSize)
+    const isFull = !!crowd || overlap(nameBox, boxAround(bolt, 1, boltOn(box).height))
+    drawBolt(sketch, isFull ? [box.x + box.width - 2, box.y] : bolt, isFull)
+  }
   return { type: 'machine', name, isDown, colour: hue, ring, things, crowd: crowd && slot.nodes }
 }
 
