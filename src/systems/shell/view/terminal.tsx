@@ -17,7 +17,7 @@ import { Announce, useOldLines } from '../../../ui/lesson/story/announce.tsx'
 import type { AppState, RunView } from '../../../ui/store/app-state.ts'
 import { useApp, useAppStore } from '../../../ui/store/context.ts'
 import { lookInside } from '../../../ui/store/inside/entering.ts'
-import { levelHere } from '../../../ui/store/inside/level-here.ts'
+import { levelHere, pathOf } from '../../../ui/store/inside/level-here.ts'
 import { isOnPage } from '../../../ui/store/modes/mode.ts'
 import { shellHosts } from '../../../ui/store/modes/shell.ts'
 import {
@@ -61,8 +61,9 @@ function useIsRepeating(records: ScreenProps['records']): boolean {
 function userInside(state: AppState): string | undefined {
   const [run, level] = [state.run, levelHere(state)]
   if (!run?.setup.otherUsers || !level) return undefined
-  const host = shellHosts(run).find((name) => level.hosts.includes(run.trace.find(name)))
-  return run.setup.otherUsers.hosts.find((name) => name === host)
+  // Other workstations may take part too, but the outermost level begins with the one that it is for.
+  const [host] = pathOf(state, level.name)[0]?.hosts ?? []
+  return run.setup.otherUsers.hosts.find((name) => run.trace.find(name) === host)
 }
 
 export function Terminal(): ReactElement | null {

@@ -136,9 +136,11 @@ test('inside another user’s command, the terminal is that user’s', async () 
   columnAt(6)
   expect(chosen()).toBe('W1')
   const { trace, levels } = lessonModelOf(state().run)
-  const { command } = typedCommandsOf(trace).simulated.find(({ host }) => host === 'W3')
-  await act(() => lookInside(store, levels.ofTopic(`command ${command}`)))
-  expect(chosen()).toBe('W3')
+  // A multicast also reaches the other workstations, which then take part in the command.
+  for (const { command, host, line } of typedCommandsOf(trace).simulated.slice(0, 12)) {
+    await act(() => lookInside(store, levels.ofTopic(`command ${command}`)))
+    expect(chosen(), line).toBe(host)
+  }
 })
 
 test('inside a failed build, the column names the cause and not only make’s status', async () => {
