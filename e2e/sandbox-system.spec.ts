@@ -146,6 +146,7 @@ test('other users work from result to result, a crash counts them, and a reload 
     /ended, and 1 has failed\.[\s\S]*W\d: 1 failed\.[\s\S]*The first one affected was W/,
   )
   await expect(effect).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.session-text > .command-caption')).toBeInViewport({ ratio: 0.99 })
   expect(await app.findings()).toEqual([])
   const text = await rows.textContent()
   await expect(page).toHaveURL(/otherUsers=on.*cable/)
