@@ -36,11 +36,14 @@ function askedInProtocol(trace: Trace, sent: RecordIndex): RecordIndex[] {
   return receivers.includes(trace.nameOf(trace.parentOf(asked))) ? recordsOf(trace, asked) : []
 }
 
-/** A kernel's REPLY answers any copy of the SEND of its exchange. */
+/** The types of the packets that a kernel's REPLY can answer. */
+const REQUEST = /^(SEND|REQUEST|DESTROY|SUSPEND|RESUME|QUERY)\b/
+
+/** A REPLY answers any copy of its exchange's request. */
 function askedInKernel(trace: Trace, sent: RecordIndex): RecordIndex[] {
   const exchange = trace.within(trace.entity(sent), EntityType.exchange)
   if (exchange === NONE || trace.field(sent, 'packetOut', 'packetType') !== 'REPLY') return []
-  const frames = trace.childrenOf(exchange).filter((each) => /^SEND/.test(trace.localName(each)))
+  const frames = trace.childrenOf(exchange).filter((each) => REQUEST.test(trace.localName(each)))
   return [exchange, ...frames].flatMap((each) => recordsOf(trace, each)).filter((at) => at < sent)
 }
 
