@@ -1,7 +1,6 @@
 /** Labelled arrows between boxes. They curve around other boxes and around each other. */
 import { scaleLinear } from 'd3-scale'
 import type { Edge } from '../../../../analysis/lesson/figure.ts'
-import { sum } from '../../../../base/arithmetic.ts'
 import { drawFailure } from '../failures.ts'
 import {
   along,
@@ -55,11 +54,11 @@ const sampled = (at: (t: number) => Point, from = 0, to = 1): Point[] =>
 
 export const straight = (from: Point, to: Point): Point[] => sampled((t) => along(from, to, t))
 
-/** Straight lines through the corners. Each is one of the route's points, and those lie about equally far apart. */
+/** Straight lines through the corners. Each is one of the route's points, which descend evenly, as on a straight route. */
 export function throughCorners(corners: readonly Point[]): Point[] {
-  const lengths = corners.map((corner, i) => distanceTo([corners[i - 1] ?? corner], corner))
-  const spare = Math.max(0, POINTS - corners.length) / sum(lengths)
-  const indexes = corners.map((_, i) => i + Math.round(spare * sum(lengths.slice(0, i + 1))))
+  const ys = corners.map(([, y]) => y)
+  const spare = scaleLinear([ys[0] ?? 0, ys.at(-1) ?? 0], [0, Math.max(0, POINTS - ys.length)])
+  const indexes = ys.map((y, i) => i + Math.round(spare(y)))
   const scale = scaleLinear<Point>(indexes, corners)
   return Array.from({ length: POINTS }, (_, i): Point => [...scale(i)])
 }

@@ -2,6 +2,7 @@
 
 import { describeItem } from '../../../../analysis/lesson/events.ts'
 import type { Edge, Figure } from '../../../../analysis/lesson/figure.ts'
+import type { LateCopy } from '../../../../analysis/lesson/figure-plan.ts'
 import { type LiveMachine, machineAt } from '../../../../analysis/lesson/live.ts'
 import { progressAt } from '../../../../analysis/sandbox/progress.ts'
 import { type Moment, progressOf } from '../moment.ts'
@@ -85,8 +86,10 @@ export class LiveShapes {
   }
 
   /** How much of its way a message in transit has covered, from 0 to 1. */
-  progress({ live }: Edge): number | undefined {
-    const { moment } = this
+  progress(edge: Edge): number | undefined {
+    const [{ moment }, { live }] = [this, edge]
+    // A message that is kept back near its sender would seem to point at a lane on its way.
+    if (this.lateCopyOf(edge)) return undefined
     if (live && moment.show.mode === 'sandbox' && live.arrival.at >= moment.prefix)
       return progressAt(moment.model, live.item, live.arrival, moment)
     return live && (progressOf(moment, live.item.at, live.arrival.at) - 0.3) / 0.7
@@ -96,15 +99,19 @@ export class LiveShapes {
     if (edge.live) this.arrows.set(edge, { points })
   }
 
-  /** In a scenario, an arrow without a label says that a fault keeps its message back, and from whom. */
-  withLateLabel(edge: Edge): Edge {
-    const { live, moving, label } = edge
-    if (!live || !moving || label) return edge
-    const { to } = live.arrival
-    const late = this.moment.show.plan?.late.find(
-      ({ at, host = to.host }) => at === live.item.at && host === to.host,
+  /** In a scenario, the fault that keeps an edge's message back. */
+  private lateCopyOf({ live, moving }: Edge): LateCopy | undefined {
+    if (!live || !moving) return undefined
+    const { host: receiver } = live.arrival.to
+    return this.moment.show.plan?.late.find(
+      ({ at, host = receiver }) => at === live.item.at && host === receiver,
     )
-    return late ? { ...edge, label: `${late.word} for ${to.name}` } : edge
+  }
+
+  /** An arrow without a label says that a fault keeps its message back, and from whom. */
+  withLateLabel(edge: Edge): Edge {
+    const late = edge.label ? undefined : this.lateCopyOf(edge)
+    return late ? { ...edge, label: `${late.word} for ${edge.live?.arrival.to.name}` } : edge
   }
 
   placeLabel(edge: Edge, label: Box): void {

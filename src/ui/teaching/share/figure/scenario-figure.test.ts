@@ -110,3 +110,13 @@ test('an author can hide a message that a line waits for, even if its reply is d
   const { words } = await chartOf(`system raft-log\nhide heartbeat\n${lines}`)
   expect(words).not.toContain('heartbeat')
 })
+
+test('in a space-time diagram, a held message ends in the gap before its receiver', async () => {
+  const { sketch } = await chartOf(
+    'system lamport-clocks\nP1 send P3\nhold Tm\nP2 send P1\nP2 send P3',
+  )
+  const [, passed, receiver] = sketch.lanes
+  const [shaft] = cornersOf(sketch.shapes.find(({ d, dashed }) => d && dashed).d)
+  expect(shaft.at(-1)[1]).toBeGreaterThan(passed.y + 10)
+  expect(shaft.at(-1)[1]).toBeLessThan(receiver.y - 10)
+})
