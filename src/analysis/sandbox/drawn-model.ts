@@ -6,7 +6,7 @@ import { isCall } from '../../simulation/trace/calls.ts'
 import { EntityType } from '../../simulation/trace/entities.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'
 import { NONE, type RecordIndex } from '../../simulation/trace/record.ts'
-import type { Intervention } from '../../simulation/trace/run-inputs.ts'
+import { type Intervention, interventionName } from '../../simulation/trace/run-inputs.ts'
 import { QUEUED } from '../../simulation/trace/work.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import type { Addition } from '../lesson/picture-mode.ts'
@@ -65,7 +65,7 @@ function queuedStarts(
   )
 }
 
-/** A mark where each call begins, unless the lesson begins a mark or a bar of its own at that instant. */
+/** A mark where each call begins, unless the lesson begins a mark or a bar of its own at that instant. A missed call says so. */
 export function callMarks(
   model: LessonModel,
   interventions: readonly Intervention[],
@@ -77,7 +77,12 @@ export function callMarks(
   const marks = new Map(asked.map(({ call, operation }) => [call, operation?.mark]))
   return injectedIn(trace, interventions)
     .flatMap(({ record, intervention: entry }): Addition[] => {
-      if (!isCall(entry) || starts.get(entry) === NONE) return []
+      if (!isCall(entry)) return []
+      if (missed.includes(interventionName(entry))) {
+        const label = `${entry.text}: not carried out`
+        return [{ at: record, host: trace.find(entry.target), label, tone: 'loss' }]
+      }
+      if (starts.get(entry) === NONE) return []
       const [host, at] = [trace.find(entry.target), starts.get(entry) ?? record]
       const [first, end] = [
         starts.get(entry) ?? trace.firstAt(entry.time),
