@@ -9,6 +9,8 @@ export interface Now {
   readonly time: number
   /** Where the current step ends, ns: an axis that ends here stays still while the step plays. */
   readonly until: number
+  /** The first and last instants of a scenario's figure. An axis that spans them cuts nothing off. */
+  readonly story?: { readonly fromNs: number; readonly endNs: number } | undefined
   /** The records of a sorted list that have happened; at most the `last` ones. */
   past<T extends { readonly index: number }>(records: readonly T[], last?: number): readonly T[]
 }

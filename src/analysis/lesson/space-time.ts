@@ -89,13 +89,16 @@ function marksOf({ trace, setup }: LessonRun): (SpaceTime['marks'][number] & { i
   })
 }
 
-/** The times in view. By hand, the view has a constant length and follows the cursor, so that nothing in it jumps. */
+/** The times in view. By hand, the view has a constant length and follows the cursor, so that nothing in it jumps. A scenario's view holds its whole story. */
 function viewOf(run: LessonRun): (now: Now) => readonly [from: number, to: number] {
   const { trace, setup } = run
   const across = acrossNs(setup.cable)
   if (isRunByHand(run)) {
     const length = Math.max(SLOTS_BY_HAND * setup.cable.slotBits * setup.cable.bitNs, 4 * across)
-    return ({ time }) => [Math.max(0, time - length), Math.max(length, time)]
+    return ({ time, story }) =>
+      story
+        ? [story.fromNs, Math.max(story.fromNs + across, story.endNs, time)]
+        : [Math.max(0, time - length), Math.max(length, time)]
   }
   const starts = indexesOf(trace, 'transmitOpen')
   return ({ prefix, time, until }) => {

@@ -21,7 +21,7 @@ function figureAt(
   width: number,
 ): Figure {
   const ask = (prefix: number, time: number, until: number): Figure => {
-    const figure = source(nowAt(prefix, time, until))
+    const figure = source({ ...nowAt(prefix, time, until), story: show.plan })
     // A run by hand leaves room for what the user does next, which a step does not need.
     if (
       figure.type === 'space-time' &&
