@@ -35,7 +35,7 @@ export interface FigurePlan {
   readonly endNs: number
   /** The text has a `setup` line. */
   readonly hasSetup: boolean
-  /** The values that the author has set, apart from the numbers of machines. It may be empty. */
+  /** The values in which compared runs differ. It is empty for a single run. */
   readonly heading: string
   /** The machines without a lane. */
   readonly omittedHosts: readonly EntityId[]
@@ -51,6 +51,6 @@ export interface FigurePlan {
   readonly obeyed: ReadonlySet<string>
   /** False for a message that is hidden or periodic. */
   draws(item: Item): boolean
-  /** Undefined until there is harm, or the final picture is reached. */
+  /** Undefined until there is harm, or the final picture is reached and there is something to say of it. */
   outcomeAt(cursor: Cursor): Outcome | undefined
 }

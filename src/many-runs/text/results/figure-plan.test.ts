@@ -25,9 +25,9 @@ async function planned(text) {
   const { runs, problems } = await resolvedText(text)
   expect(problems).toEqual([])
   return runs.map(({ run, ...resolved }, i) => {
-    const first =
-      i > 0 ? { model: runs[0].run.model, cursor: { time: runs[0].endNs, ordinal: -1 } } : undefined
-    const plan = figurePlan(document, text, resolved, run, { isSaved: true, first })
+    const beside = runs[1 - i]
+    const other = beside && { ...beside.run, cursor: { time: beside.endNs, ordinal: -1 } }
+    const plan = figurePlan(document, text, resolved, run, { isSaved: true, other })
     const cursor = { time: resolved.endNs, ordinal: -1 }
     const isInView = (at) =>
       plan.fromNs <= run.model.trace.time(at) && run.model.trace.time(at) <= resolved.endNs
@@ -77,7 +77,7 @@ test.each([
 })
 
 test('a heading omits the values that its run does not use', async () => {
-  const text = textOf('stale-lazy').replace('r=2 w=2', 'r=2 w=2 writeBack=on writers=each')
+  const text = textOf('stale-lazy').replace('scheme=quorum', 'scheme=quorum r=2 w=2')
   const [lazy, quorum] = await planned(text)
   expect(lazy.plan.heading).toBe('Replication protocol: lazy replication')
   expect(quorum.plan.heading).toContain('Read quorum R: 2 · Write quorum W: 2')
@@ -94,9 +94,9 @@ test('an outcome keeps the remark on its result', async () => {
 
 test('a cure names the invariant that only the first run violates', async () => {
   const [, cure] = await planned(textOf('two-orders'))
-  expect(cure.outcome.text).toMatch(/This does not violate “total order”\.$/)
+  expect(cure.outcome.text).toMatch(/^“Total order” holds\.$/)
   const [, same] = await planned(textOf('two-orders').replace('ordering=pb', 'replicas=4'))
-  expect(same.outcome.text).toMatch(/This violates “total order”\.$/)
+  expect(same.outcome.text).toMatch(/“Total order” is violated at R\d\.$/)
 })
 
 test('a cure names no violation that comes after the first picture', async () => {
@@ -106,7 +106,7 @@ compare childCommit=with-top
 W write T1 A
 W commit T1`)
   expect(harm.outcome).toEqual({ text: 'T1 commits.', isHarm: false })
-  expect(cure.outcome.text).not.toContain('violate')
+  expect(cure.outcome.text).not.toContain('holds')
 })
 
 test.each([
@@ -121,7 +121,7 @@ test.each([
 
 test('a cure that violates something else says both', async () => {
   const [, { outcome }] = await planned(textOf('split-brain'))
-  expect(outcome.text).toMatch(/, but not “The clients' history is linearizable”\.$/)
+  expect(outcome.text).toMatch(/view change”\. “The clients' history is linearizable” holds\.$/)
 })
 
 test('a stale open is no read, and the footnote admits that its copy is drawn', async () => {
@@ -151,16 +151,6 @@ test('a periodic message is drawn if it ends a bar', async () => {
   expect(arriving.filter(plan.draws).map(({ label }) => label)).toEqual(['VIEW 2'])
 })
 
-test.each([
-  ['leader-election', 'processes=3'],
-  ['leader-election', 'processes=3 algorithm=ring'],
-  ['mutual-exclusion', 'n=4'],
-  ['lamport-clocks', 'processes=4'],
-])('the heading of %s with %s has no number of machines', async (system, values) => {
-  const [{ plan }] = await planned(`system ${system}\nset ${values}\ncrash P1`)
-  expect(plan.heading).not.toContain('Processes')
-})
-
 test('a violation of liveness stands under the final picture, and no earlier', async () => {
   const [, { outcome, plan }] = await planned(textOf('split-brain'))
   expect(outcome.text).toMatch(/^C1 still waits for a reply\. This violates “Every call returns/)
@@ -183,6 +173,13 @@ test('a timeout that a line forces is drawn, beside the call of the same instant
   const words = await savedWords(textOf('paused-primary'))
   expect(words.match(/forced\stimeout/g)).toHaveLength(2)
   expect(words).toMatch(/write\s2/)
+})
+
+test('the figure of a cable begins at the first line', async () => {
+  const words = await savedWords(
+    'system ethernet-collision\nS1 send S2 1000\nmeanwhile S2 send S1 64',
+  )
+  for (const label of ['backoff', 'frame from S1', 'frame from S2']) expect(words).toContain(label)
 })
 
 test('a saved figure has no hint', async () => {
@@ -235,15 +232,6 @@ test('a deleted entry is marked, a write has its value, and signs have a key', a
   expect(raft).not.toContain('small circle')
   expect(pages.match(/WRITE\sp0\s=\s1/g)).toHaveLength(2)
   expect(pages).toContain('From a small circle on, a message waits for its receiver.')
-})
-
-test.each([
-  ['stale-cache\nset policy=callback timeoutSeconds=5 opens=3', 'policy'],
-  ['paxos\nset retry=off backoff=off', 'retry'],
-])('the heading of %j names only %s', async (lines, key) => {
-  const [{ plan, document }] = await planned(`system ${lines}\nwait 1 ms`)
-  const named = document.switches.filter(({ label }) => plan.heading.includes(label))
-  expect(named.map((each) => each.key)).toEqual([key])
 })
 
 test('no reason lets a commit depend on ancestors if it is permanent at once', async () => {

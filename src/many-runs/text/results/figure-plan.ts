@@ -8,10 +8,9 @@ import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
 import { isOfBusyWork } from '../../../analysis/timeline/detail.ts'
 import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
 import { joinWithAnd } from '../../../base/words.ts'
-import { applicableParameters, runsShell } from '../../../scenario/document/by-hand.ts'
+import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
-import { holds, valuesOf } from '../../../scenario/document/parameters.ts'
-import { assignmentsIn, parseText } from '../../../scenario/text/parse.ts'
+import { parseText } from '../../../scenario/text/parse.ts'
 import type { ParsedText } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import { formatIntervention } from '../../../sharing/links/interventions.ts'
@@ -20,11 +19,11 @@ import { isCall } from '../../../simulation/trace/calls.ts'
 import type { ActionName } from '../../../simulation/trace/outcomes.ts'
 import { type EntityId, NONE } from '../../../simulation/trace/record.ts'
 import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { headingOf } from './heading.ts'
 import { type Hiding, hidingIn } from './hiding.ts'
 import { targetOf } from './instants.ts'
 import { awaitedAmong, requestsAmong } from './needed-messages.ts'
-import { endingOf, type FirstPicture, type PlannedRun } from './outcome.ts'
-import { describeValues } from './parameter-values.ts'
+import { endingOf, type OtherPicture, type PlannedRun } from './outcome.ts'
 import { quotedList } from './phrase-words.ts'
 import { earliestNs, plainLinesInSetup, setupEndNs } from './setup-end.ts'
 import { undrawnKinds } from './undrawn.ts'
@@ -32,8 +31,8 @@ import { undrawnKinds } from './undrawn.ts'
 export interface PlanOptions {
   /** A saved figure omits the idle machines, on which nobody can click there. */
   readonly isSaved?: boolean | undefined
-  /** It is given for a compared run. */
-  readonly first?: FirstPicture | undefined
+  /** It is given for both runs of a comparison. */
+  readonly other?: OtherPicture | undefined
 }
 
 /** An author who begins with a wait wants to show what the machines do by themselves. */
@@ -51,30 +50,9 @@ function omittedSetup(parsed: ParsedText, resolved: ResolvedRun, fromNs: number)
   return fromNs > earliestNs(resolved, 0) ? ['the start of the setup'] : []
 }
 
-/** The lanes show how many machines there are, and a value without an effect would mislead. */
-function headingOf(document: ScenarioDocument, parsed: ParsedText, run: PlannedRun): string {
-  const [set = [], compared = []] = [parsed.set, parsed.compare].map((line) =>
-    assignmentsIn(line?.text ?? '').map((each) => each.replace(/=.*/, '').toLowerCase()),
-  )
-  const counts = JSON.stringify(document.hosts.map(({ count }) => count))
-  const roles = run.model.cards.flatMap((card) => card.roles.map(({ text }) => `${text}s`))
-  // Each process of a protocol is a machine, whatever its role.
-  const plurals = document.protocol === undefined ? roles : [...roles, 'processes']
-  const isCount = (key: string, label: string): boolean =>
-    counts.includes(`"${key}"`) ||
-    [key, label.replace(/,.*/, '').toLowerCase()].some((each) => plurals.includes(each))
-  const all = valuesOf(document, run.inputs.parameters)
-  const used = applicableParameters(document, all).filter(({ usedWhen = [] }) =>
-    usedWhen.every((condition) => holds(condition, all)),
-  )
-  const values = used.flatMap(({ key, label, default: usual }) =>
-    compared.includes(key.toLowerCase()) ||
-    (set.includes(key.toLowerCase()) && !isCount(key, label))
-      ? describeValues(document, { [key]: run.inputs.parameters[key] ?? usual })
-      : [],
-  )
-  return [...values, ...(compared.includes('seed') ? [`Seed: ${run.inputs.seed}`] : [])].join(' · ')
-}
+/** A wait as the last line chooses the final picture, unless the user has acted since. */
+const endsAtRest = ({ steps }: ParsedText, { lines, endNs }: ResolvedRun): boolean =>
+  !['wait', 'until'].includes(steps.at(-1)?.act.kind ?? '') || lines.at(-1)?.ns !== endNs
 
 const partiesOf = ({ node, arrivals, underWayTo = [] }: Item): LessonNode[] => [
   node,
@@ -207,13 +185,17 @@ export function figurePlan(
   text: string,
   resolved: ResolvedRun,
   run: PlannedRun,
-  { isSaved = false, first }: PlanOptions = {},
+  { isSaved = false, other }: PlanOptions = {},
 ): FigurePlan {
   const { model, inputs, interventions = inputs.interventions } = run
   const [{ trace, cards }, { endNs }] = [model, resolved]
   const parsed = parseText(text, runsShell(document))
   const added = addedTo(resolved, inputs.interventions)
-  const { marks, outcomeAt } = endingOf(run, endNs, first)
+  const { marks, outcomeAt } = endingOf(
+    run,
+    { endNs, isAtRest: endsAtRest(parsed, resolved) },
+    other,
+  )
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')
   const faults = faultsIn(model, interventions)
   const kept = distinct([
@@ -255,7 +237,7 @@ export function figurePlan(
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])
   const obeyed = new Set([...hiddenLabels, ...hiding.entriesOf(omitted)])
-  const heading = headingOf(document, parsed, run)
+  const heading = headingOf(document, parsed, run, other)
   const words = { heading, note, absences: absencesOf(parsed, resolved) }
   const faulty = { struck, late: lateCopies(model, kept, faults), marks }
   const range = { fromNs, endNs, hasSetup: parsed.steps.some(({ isSetup }) => isSetup) }

@@ -1,144 +1,161 @@
-/** How a scenario's run ends, in the words of its checks and operations. */
+/** Chooses what stands under a scenario's picture. It says nothing rather than something that may no longer be so. */
 
-import {
-  hasFailed,
-  type InvariantStatus,
-  invariantsAt,
-  isNotJudged,
-} from '../../../analysis/invariants.ts'
+import { hasFailed, invariantsAt, isNotJudged } from '../../../analysis/invariants.ts'
 import type { HarmMark, Outcome } from '../../../analysis/lesson/figure-plan.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
-import { machineNamer } from '../../../analysis/lesson/work.ts'
-import {
-  type ActedRun,
-  type ActionResult,
-  actionResults,
-} from '../../../analysis/sandbox/action-results.ts'
+import { indexesOf } from '../../../analysis/lesson/records.ts'
+import { machineName } from '../../../analysis/lesson/work.ts'
+import { type ActedRun, actionResults } from '../../../analysis/sandbox/action-results.ts'
 import { knownAt } from '../../../analysis/sandbox/operation-rows.ts'
-import { violationsIn } from '../../../analysis/sandbox/violations.ts'
-import { crossed } from '../../../analysis/wording/crossed.ts'
-import { withoutMarks } from '../../../analysis/wording/marks.ts'
+import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
+import { type Violation, violationsIn } from '../../../analysis/sandbox/violations.ts'
+import { capital } from '../../../analysis/wording/names.ts'
+import { count } from '../../../base/words.ts'
+import { isCall } from '../../../simulation/trace/calls.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
-import { EntityType } from '../../../simulation/trace/entities.ts'
-import { type EntityId, NONE, type RecordIndex } from '../../../simulation/trace/record.ts'
-import { type Intervention, isTyped } from '../../../simulation/trace/run-inputs.ts'
+import { NONE } from '../../../simulation/trace/record.ts'
+import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import type { Operation } from '../../../simulation/trace/work.ts'
+import { hostAt, isSameEvent, marksOf } from './harm-marks.ts'
+import { checkSentence, namedSentence, ownSentence, type Result } from './outcome-words.ts'
 
 export interface PlannedRun extends ActedRun {
   readonly model: LessonModel
 }
 
-/** The first run of a comparison, and where its picture ends. */
-export interface FirstPicture {
-  readonly model: LessonModel
+/** The other run of a comparison, and where its picture ends. */
+export interface OtherPicture extends PlannedRun {
   readonly cursor: Cursor
 }
 
-interface Result extends ActionResult {
-  readonly action: Intervention
-  readonly operation: Operation
+export interface FinalPicture {
+  readonly endNs: number
+  /** False if a wait chooses the instant, so that what is so at the end of the run need not be so yet. */
+  readonly isAtRest: boolean
+}
+
+/** A picture at one cursor. */
+interface Seen {
+  readonly model: LessonModel
+  readonly prefix: number
+  readonly isSettled: boolean
+  readonly results: readonly Result[]
 }
 
 /** More would not be read. */
-const MOST_SENTENCES = 2
-
-const withStop = (words: string): string => words.replace(/(?<![.?!])$/, '.')
+const MOST_OPERATIONS = 2
 
 const isHarmful = ({ state, operation }: Result): boolean =>
-  state === 'failed' && !!operation.isWrong
+  state === 'failed' && !!operation?.isWrong
 
-function firstViolation(model: LessonModel, prefix: number): InvariantStatus | undefined {
-  return violationsIn(model, 0, prefix)
-    .map(({ status }) => status)
-    .sort((a, b) => (a.record ?? 0) - (b.record ?? 0))[0]
+const recordOf = (violation?: Violation): number => violation?.status.record ?? NONE
+
+const violationsBy = (model: LessonModel, prefix: number): Violation[] =>
+  violationsIn(model, 0, prefix).sort((a, b) => recordOf(a) - recordOf(b))
+
+/** The operation's own sentence, once the picture shows its whole fate. Of a command, that says only that it succeeds. */
+function finalSentence({ prefix, isSettled }: Seen, result: Result): string | undefined {
+  const { action, operation } = result
+  if (!operation || (isTyped(action) && !isHarmful(result))) return undefined
+  const isFinal = operation.end === NONE ? isSettled : knownAt(operation) < prefix
+  const isInSharedWait = result.state === 'waiting' && operation.waits?.at(-1)?.sentence
+  return isFinal && !isInSharedWait ? ownSentence(operation) : undefined
 }
 
-/** Liveness is judged when the run ends, which is after its final picture. */
-const unmetAim = (model: LessonModel): InvariantStatus | undefined =>
-  invariantsAt(model, model.trace.length).find(
+const sentenceOf = (seen: Seen, result: Result): string =>
+  finalSentence(seen, result) ?? namedSentence(seen.model, result, seen.prefix)
+
+const thisViolates = ({ status }: Pick<Violation, 'status'>): string =>
+  `This violates “${status.label}”.`
+
+/** It claims no cause, and names the lane that has the mark. */
+function violatedAt(model: LessonModel, violation: Violation): string {
+  const host = hostAt(model, recordOf(violation))
+  const place = host === NONE ? '' : ` at ${machineName(model, host)}`
+  const span = violation.end === NONE ? '' : ' for a while'
+  return `“${capital(violation.status.label)}” is violated${place}${span}.`
+}
+
+/** “This violates” follows only a sentence about the very event that violates the invariant. */
+function harmIn(seen: Seen): string[] {
+  const { model, prefix, results, isSettled } = seen
+  const violations = violationsBy(model, prefix)
+  const [first] = violations
+  const harmful = results.find(isHarmful)
+  if (harmful) {
+    const end = harmful.operation?.end ?? NONE
+    const own = violations.find((each) => isSameEvent(model, recordOf(each), end))
+    return [
+      sentenceOf(seen, harmful),
+      ...(own ? [thisViolates(own)] : []),
+      ...(first && first !== own ? [violatedAt(model, first)] : []),
+    ]
+  }
+  if (first) {
+    // A check's sentence, such as “P2 and P3 both lead”, is false once the violation has ended.
+    const sentence = first.end === NONE && checkSentence(model, first.status)
+    return sentence ? [sentence, thisViolates(first)] : [violatedAt(model, first)]
+  }
+  // Liveness is judged when the run ends, which is after its final picture.
+  const status = invariantsAt(model, model.trace.length).find(
     ({ kind, state }) => kind === 'liveness' && state === 'violated',
   )
-
-/** A cure's own result may be equally true of the harm, so it names the invariant that only the first picture violates. */
-function curedIn(model: LessonModel, first: FirstPicture): string | undefined {
-  const { id } = firstViolation(first.model, first.model.trace.prefix(first.cursor)) ?? {}
-  const own = invariantsAt(model, model.trace.length).find((each) => each.id === id)
-  return own && !hasFailed(own) && !isNotJudged(own) ? own.label : undefined
+  if (!status || !isSettled) return []
+  const sentence = checkSentence(model, status)
+  return sentence ? [sentence, thisViolates({ status })] : [`The run violates “${status.label}”.`]
 }
 
-/** What follows the name of an operation that has not ended. Its result, if it has no wait, is what it waits for. */
-function ofWaiting(words: string, { result }: Operation, hasWait: boolean): string {
-  if (!hasWait && words === result) return ` still waits for ${words}`
-  if (words.startsWith('waits ')) return ` still ${words}`
-  return hasWait && words !== 'in progress' ? ` has not ended (${words})` : ' has not ended'
+/** What still waits or has failed. A failure is left out if the same thing has been asked again. */
+function troublesIn(seen: Seen): string[] {
+  const { model, prefix, results } = seen
+  const isRepeated = ({ action: { target, text } }: Result, i: number): boolean =>
+    results.slice(i + 1).some(({ action }) => action.target === target && action.text === text)
+  const sentences = results.flatMap((each, i) => {
+    if (each.state === 'waiting') return sentenceOf(seen, each)
+    if (each.state !== 'failed' || isRepeated(each, i)) return []
+    // “A packet is lost” would be read as the fate of the last operation.
+    return each === results.at(-1) ? sentenceOf(seen, each) : namedSentence(model, each, prefix)
+  })
+  const all = [...new Set(sentences)]
+  const more = all.length - MOST_OPERATIONS
+  const rest =
+    more > 0
+      ? [`${count(more, 'earlier operation has', 'earlier operations have')} not succeeded either.`]
+      : []
+  return [...all.slice(-MOST_OPERATIONS), ...rest]
 }
 
-/** The list's “fails: no quorum” becomes “fails (no quorum)”, and its “aborted” becomes “is aborted”. */
-function ofFailure(words: string): string {
-  const [fate = '', ...reason] = words.split(': ')
-  const link = /^fails\b/.test(fate) ? ' ' : /^(aborted|stopped)\b/.test(fate) ? ' is ' : ': '
-  return link + fate + (reason.length > 0 ? ` (${reason.join(': ')})` : '')
-}
-
-/** An operation's own sentence tells its final fate, which may lie beyond the picture. */
-function sentenceOf(model: LessonModel, result: Result, prefix: number): string {
-  const { action, operation } = result
-  // A figure is not to scale, and a duration beside a value would be taken for its point.
-  const words = (result.words === operation.words && operation.untimedWords) || result.words
-  const { sentence, remark, end, revision } = operation
-  const isFinal = !revision && (end === NONE || knownAt(operation) < prefix)
-  // Of a command, the sentence says only that it succeeds.
-  const tells = sentence && isFinal && (!isTyped(action) || isHarmful(result))
-  const subject = `${machineNamer(model)(action.target)}’s “${action.text}”`
-  const isWaiting = result.state === 'waiting'
-  const wait = isWaiting ? operation.waits?.findLast(({ at }) => at < prefix) : undefined
-  if (wait?.sentence) return withStop(wait.sentence)
-  if (tells) return withStop(withoutMarks(remark ? `${sentence} (${remark})` : sentence))
-  if (isWaiting) return withStop(subject + ofWaiting(words, operation, !!wait))
-  return withStop(subject + (operation.state === 'failed' ? ofFailure(words) : `: ${words}`))
-}
-
-/** A check names processes, such as `C.client`, whereas the lanes name their machines. */
-const byMachines = (model: LessonModel, sentence: string): string =>
-  sentence.replace(/(\w+)\.[\w#-]+(?= |\.?$)/g, (name, machine) =>
-    model.trace.find(name) === NONE ? name : machineNamer(model)(machine),
+/** Whether an action follows the operation in the picture, or another one ends after it. Either may have undone it. */
+function isOvertaken({ model: { trace, work }, prefix }: Seen, { end }: Operation): boolean {
+  return (
+    indexesOf(trace, 'intervention').some((at) => end < at && at < prefix) ||
+    work().operations.some((each) => each.end < prefix && trace.time(each.end) > trace.time(end))
   )
-
-/** The machine at whose event a check has failed, if there is one. */
-function hostAt({ trace }: LessonModel, record: RecordIndex): EntityId {
-  for (
-    let at = record;
-    at !== NONE && trace.time(at) === trace.time(record);
-    at = trace.cause(at)
-  ) {
-    const entity = trace.entity(at)
-    const host = entity === NONE ? NONE : trace.within(entity, EntityType.host)
-    if (host !== NONE) return host
-  }
-  return NONE
 }
 
-/** A wrong result stands where its operation ends, unless the violation is at another machine, where nothing else marks it. */
-function marksOf(model: LessonModel, harms: readonly Result[]): HarmMark[] {
+/** Whether the picture shows nothing but heartbeats after the operation. */
+function endsPicture({ model, prefix }: Seen, { end }: Operation): boolean {
   const { trace, unfolded } = model
-  const markAt = (at: RecordIndex, host: EntityId, words?: string): HarmMark => {
-    const isDrawn = unfolded.all.some(
-      (item) =>
-        item.type !== 'message' &&
-        item.tone === 'loss' &&
-        item.node.host === host &&
-        trace.time(item.at) === trace.time(at),
-    )
-    return { at, host, label: isDrawn ? '' : crossed(words ?? 'violation', words !== undefined) }
-  }
-  const ofResults = harms.flatMap(({ operation: { end, host }, words }) =>
-    end === NONE ? [] : markAt(end, host, words),
-  )
-  const at = firstViolation(model, trace.length)?.record ?? NONE
-  const host = at === NONE ? NONE : hostAt(model, at)
-  if (host === NONE || ofResults.some((each) => each.host === host)) return ofResults
-  const ofViolation = markAt(at, host, harms[0]?.words)
-  return ofViolation.label ? [ofViolation] : [ofViolation, ...ofResults]
+  return unfolded.all
+    .filter(({ at }) => !periodicOf(model).has(at))
+    .flatMap((item) => [item, ...item.arrivals])
+    .every(({ at }) => at >= prefix || trace.time(at) <= trace.time(end))
+}
+
+/** A bare result, such as “alice’s “cat savings”: 150”, is told only by a compared run that would otherwise have no verdict. */
+function successIn(seen: Seen, lacksVerdict: boolean): string[] {
+  const last = seen.results.at(-1)
+  if (last?.state !== 'done' || !last.operation || isOvertaken(seen, last.operation)) return []
+  const sentence = seen.isSettled && endsPicture(seen, last.operation) && finalSentence(seen, last)
+  if (sentence) return [sentence]
+  return lacksVerdict ? [namedSentence(seen.model, last, seen.prefix)] : []
+}
+
+/** A run's own result may be equally true of the harm, so it names the invariant that only the other picture violates. */
+function verdictOf(model: LessonModel, other: OtherPicture): string[] {
+  const [violation] = violationsBy(other.model, other.model.trace.prefix(other.cursor))
+  const own = invariantsAt(model, model.trace.length).find(({ id }) => id === violation?.status.id)
+  return own && !hasFailed(own) && !isNotJudged(own) ? [`“${capital(own.label)}” holds.`] : []
 }
 
 export interface Ending {
@@ -146,37 +163,30 @@ export interface Ending {
   outcomeAt(cursor: Cursor): Outcome | undefined
 }
 
-export function endingOf(run: PlannedRun, endNs: number, first?: FirstPicture): Ending {
+export function endingOf(run: PlannedRun, final: FinalPicture, other?: OtherPicture): Ending {
   const { model } = run
   const { trace } = model
-  const cured = first && curedIn(model, first)
-  const all = [...actionResults(run, model)]
+  const verdict = other ? verdictOf(model, other) : []
+  const asked = [...actionResults(run, model)].filter(([each]) => isCall(each) || isTyped(each))
   const resultsAt = (prefix: number, isSettled: boolean): Result[] =>
-    all.flatMap(([action, resultAt]) => {
-      const { operation, ...result } = resultAt({ prefix, isSettled })
-      return operation ? { ...result, action, operation } : []
-    })
+    asked
+      .map(([action, resultAt]) => ({ ...resultAt({ prefix, isSettled }), action }))
+      .filter(({ state }) => state !== 'later')
 
   function outcomeAt(cursor: Cursor): Outcome | undefined {
-    const [prefix, isOver] = [trace.prefix(cursor), cursor.time >= endNs]
-    const results = resultsAt(prefix, isOver)
-    const harmful = results.find(isHarmful)
-    const violation =
-      firstViolation(model, prefix) ?? (isOver && !harmful ? unmetAim(model) : undefined)
-    if (harmful || violation) {
-      const what = harmful
-        ? sentenceOf(model, harmful, prefix)
-        : byMachines(model, violation?.sentence ?? '')
-      const spared = isOver && cured ? `, but not “${cured}”` : ''
-      const broken = violation && `This violates “${violation.label}”${spared}.`
-      return { text: [what, broken].filter(Boolean).join(' '), isHarm: true }
-    }
-    const told = results.filter((each) => each.state !== 'done' || each === results.at(-1))
-    const sentences = new Set(told.map((each) => sentenceOf(model, each, prefix)))
-    const text = [...sentences].slice(-MOST_SENTENCES).join(' ')
-    const cure = cured ? `This does not violate “${cured}”.` : ''
-    return isOver && text ? { text: `${text} ${cure}`.trim(), isHarm: false } : undefined
+    const [prefix, isOver] = [trace.prefix(cursor), cursor.time >= final.endNs]
+    const isSettled = isOver && final.isAtRest
+    const seen = { model, prefix, isSettled, results: resultsAt(prefix, isSettled) }
+    const harm = harmIn(seen)
+    if (harm.length > 0)
+      return { text: [...harm, ...(isOver ? verdict : [])].join(' '), isHarm: true }
+    if (!isOver) return undefined
+    const troubles = troublesIn(seen)
+    const told = troubles.length > 0 ? troubles : successIn(seen, !!other && verdict.length === 0)
+    const text = [...told, ...verdict].join(' ')
+    return text ? { text, isHarm: false } : undefined
   }
 
-  return { marks: marksOf(model, resultsAt(trace.length, true).filter(isHarmful)), outcomeAt }
+  const harms = resultsAt(trace.length, true).filter(isHarmful)
+  return { marks: marksOf(model, harms, recordOf(violationsBy(model, trace.length)[0])), outcomeAt }
 }

@@ -53,9 +53,11 @@ test('both runs have a heading and their outcome', async () => {
     'Run 1: Duplicate filter: off',
     'Run 2: Duplicate filter: on disk: at most once',
   ])
-  expect(words('Outcome')).toMatch(/✕ ADD 5 is executed twice.*violates “at-most-once execution”/)
+  expect(words('Outcome')).toMatch(
+    /✕ ADD 5 is executed twice.*“At-most-once execution” is violated at S/,
+  )
   expect(words('Outcome', 2)).toMatch(
-    /^ADD 5 is executed once and returns 105\. This does not violate “at-most-once execution”/,
+    /^ADD 5 is executed once and returns 105\. “At-most-once execution” holds/,
   )
   expect(chart).toContain('(executed twice)')
 })

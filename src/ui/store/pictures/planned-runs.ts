@@ -14,35 +14,46 @@ import { isClocked } from '../modes/mode.ts'
 import { replayEndNs } from '../modes/replay.ts'
 import { setScenarioFigures } from './scenario-figures.ts'
 
-const plansOf = cached((_: ResolvedScenario) => new WeakMap<LessonModel, FigurePlan>())
+/** By the other run's model, if there is one, and then by the run's own. */
+const plansOf = cached((_: ResolvedScenario) =>
+  cached((_: LessonModel) => new WeakMap<LessonModel, FigurePlan>()),
+)
 
-/** `first` is given for the compared run. */
-function planOf(state: AppState, model: LessonModel, first?: LessonModel): FigurePlan | undefined {
-  const isCompared = first !== undefined
+/** `models` has that of the main run, and then that of the compared one. */
+function planOf(
+  state: AppState,
+  models: readonly LessonModel[],
+  i: number,
+): FigurePlan | undefined {
   const { document, ownScenario } = state
-  const [scenario, run] = [ownScenario?.resolved, isCompared ? state.other : state.run]
-  const resolved = isCompared ? scenario?.compared : scenario?.main
-  if (!document || !scenario || !resolved || !run) return undefined
+  const scenario = ownScenario?.resolved
+  const [model, otherModel] = [models[i], models[1 - i]]
+  const [run, otherRun] = i > 0 ? [state.other, state.run] : [state.run, state.other]
+  const resolved = i > 0 ? scenario?.compared : scenario?.main
+  if (!document || !scenario || !resolved || !run || !model) return undefined
+  const plans = plansOf(scenario)(otherModel ?? model)
+  const known = plans.get(model)
+  if (known) return known
   // The user may have acted after the last line.
-  const endNs = (): number => (isCompared ? resolved.endNs : replayEndNs(state))
-  const plan =
-    plansOf(scenario).get(model) ??
-    figurePlan(
-      document,
-      scenario.text,
-      { ...resolved, endNs: endNs() },
-      { ...run, model },
-      { first: first && { model: first, cursor: { time: replayEndNs(state), ordinal: -1 } } },
-    )
-  plansOf(scenario).set(model, plan)
+  const ends = [replayEndNs(state), scenario.compared?.endNs]
+  const cursor = { time: ends[1 - i] ?? 0, ordinal: -1 }
+  const plan = figurePlan(
+    document,
+    scenario.text,
+    { ...resolved, endNs: ends[i] ?? resolved.endNs },
+    { ...run, model },
+    { other: otherModel && otherRun ? { ...otherRun, model: otherModel, cursor } : undefined },
+  )
+  plans.set(model, plan)
   return plan
 }
 
 function runsOf(state: AppState, runs: PictureRun[]): PictureRun[] {
   const isOwnComparison = runs.length > 1 && state.comparison?.kind !== 'text'
   if (!isClocked(state.mode) || state.inside || state.topic !== null || isOwnComparison) return runs
+  const models = runs.map(({ model }) => model)
   return runs.map((run, i) => {
-    const plan = planOf(state, run.model, i > 0 ? runs[0]?.model : undefined)
+    const plan = planOf(state, models, i)
     return plan ? withPlan(run, plan, runs.length > 1 ? i + 1 : undefined) : run
   })
 }

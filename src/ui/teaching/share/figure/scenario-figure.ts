@@ -37,7 +37,8 @@ function pictureOf(
   i: number,
 ): PictureRun {
   const { document, text, runs } = source
-  const other = runs.find((each) => each.run !== run)?.run
+  const beside = runs.find((each) => each.run !== run)
+  const other = beside && { ...beside.run, cursor: beside.cursor }
   const title =
     other && describeValues(document, differingValues(document, run.inputs, other.inputs))
   const step = runsShell(document) ? { to: cursor } : sandboxStep(document, run, cursor)
@@ -49,9 +50,8 @@ function pictureOf(
     title,
     step: { ...step, figures, show, place: 'below' },
   }
-  const first = i > 0 && runs[0] ? { model: runs[0].run.model, cursor: runs[0].cursor } : undefined
   const plan =
-    text && resolved && figurePlan(document, text, resolved, run, { isSaved: true, first })
+    text && resolved && figurePlan(document, text, resolved, run, { isSaved: true, other })
   const picture = plan ? withPlan(plain, plan, other && i + 1) : plain
   return runsShell(document) ? withChart(picture, 'timeline', { isLive: true }) : picture
 }
