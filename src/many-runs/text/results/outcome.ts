@@ -110,12 +110,16 @@ function troublesIn(seen: Seen): string[] {
   const { model, prefix, results } = seen
   const isRepeated = ({ action: { target, text } }: Result, i: number): boolean =>
     results.slice(i + 1).some(({ action }) => action.target === target && action.text === text)
-  const sentences = results.flatMap((each, i) => {
-    if (each.state === 'waiting') return sentenceOf(seen, each)
-    if (each.state !== 'failed' || isRepeated(each, i)) return []
-    // “A packet is lost” would be read as the fate of the last operation.
-    return each === results.at(-1) ? sentenceOf(seen, each) : namedSentence(model, each, prefix)
-  })
+  const told = results.filter(
+    (each, i) => each.state === 'waiting' || (each.state === 'failed' && !isRepeated(each, i)),
+  )
+  // A sentence such as “A packet is lost” is read as the fate of the last operation, or of the one that is told before it.
+  const isUnambiguous = told.length === 1 && told[0] === results.at(-1)
+  const sentences = told.map((each) =>
+    each.state === 'waiting' || isUnambiguous
+      ? sentenceOf(seen, each)
+      : namedSentence(model, each, prefix),
+  )
   const all = [...new Set(sentences)]
   const more = all.length - MOST_OPERATIONS
   const rest =

@@ -214,6 +214,10 @@ test.each([
     'A’s “circuit” fails (lost on the way to GA).',
   ],
   [
+    'store-and-forward; set routes=loop; A circuit; A datagram',
+    'A’s “circuit” fails (no circuit). A’s “datagram” fails (discarded by G1).',
+  ],
+  [
     'lost-reply; crash A; A add 5; A set 1; A get',
     'A’s “set 1” is not carried out. A’s “get” is not carried out. 1 earlier operation has not succeeded either.',
   ],
