@@ -23,7 +23,7 @@ import { headingOf } from './heading.ts'
 import { type Hiding, hidingIn } from './hiding.ts'
 import { targetOf } from './instants.ts'
 import { awaitedAmong, requestsAmong } from './needed-messages.ts'
-import { endingOf, type OtherPicture, type PlannedRun } from './outcome.ts'
+import { endingOf, type FinalPicture, type OtherPicture, type PlannedRun } from './outcome.ts'
 import { quotedList } from './phrase-words.ts'
 import { earliestNs, plainLinesInSetup, setupEndNs } from './setup-end.ts'
 import { undrawnKinds } from './undrawn.ts'
@@ -51,8 +51,10 @@ function omittedSetup(parsed: ParsedText, resolved: ResolvedRun, fromNs: number)
 }
 
 /** A wait as the last line chooses the final picture, unless the user has acted since. */
-const endsAtRest = ({ steps }: ParsedText, { lines, endNs }: ResolvedRun): boolean =>
-  !['wait', 'until'].includes(steps.at(-1)?.act.kind ?? '') || lines.at(-1)?.ns !== endNs
+function finalPicture({ steps }: ParsedText, { lines, endNs }: ResolvedRun): FinalPicture {
+  const waits = ['wait', 'until'].includes(steps.at(-1)?.act.kind ?? '')
+  return { endNs, isAtRest: !waits || lines.at(-1)?.ns !== endNs }
+}
 
 const partiesOf = ({ node, arrivals, underWayTo = [] }: Item): LessonNode[] => [
   node,
@@ -191,11 +193,7 @@ export function figurePlan(
   const [{ trace, cards }, { endNs }] = [model, resolved]
   const parsed = parseText(text, runsShell(document))
   const added = addedTo(resolved, inputs.interventions)
-  const { marks, outcomeAt } = endingOf(
-    run,
-    { endNs, isAtRest: endsAtRest(parsed, resolved) },
-    other,
-  )
+  const { marks, outcomeAt } = endingOf(run, finalPicture(parsed, resolved), other)
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')
   const faults = faultsIn(model, interventions)
   const kept = distinct([

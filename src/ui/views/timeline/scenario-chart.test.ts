@@ -45,7 +45,8 @@ test('the lost update is a textbook’s figure', async () => {
   expect(texts.join(' ')).toMatch(/Omitted: the setup; PREPARE, YES and COMMIT; .*acknowledgements/)
   expect(texts.join(' ')).not.toMatch(/zoom|Others|Ethernet/)
   expect(results[1]).toMatch(/^100 \([\d.]+\sms\)$/)
-  expect(texts).toContain('alice’s “cat savings”: 150.')
+  expect(texts).toContain('reads 150')
+  expect(texts.join(' ')).not.toContain('“cat savings”')
   expect(width).toBeLessThanOrEqual(1200)
 })
 
