@@ -1,12 +1,15 @@
 /** The installed `one-machine` command: serves the app, or runs a `sim` command. Bundled into dist-cli/. */
 import { readFileSync } from 'node:fs'
 import { enableCompileCache } from 'node:module'
+import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
 import { helpText, SERVE_USAGE, wantsHelp } from './usage.ts'
 
 const root = join(fileURLToPath(import.meta.url), '../..')
+
+const userCache = (): string => process.env.XDG_CACHE_HOME || join(homedir(), '.cache')
 
 /** Explaining a long run makes much garbage, and V8 would let the heap grow to four times what is in use. */
 async function collectGarbageSooner(): Promise<void> {
@@ -28,7 +31,8 @@ async function command(argv: readonly string[]): Promise<number> {
     return 0
   }
   // Compiling takes a quarter of a short run, and make starts the command once for each figure.
-  enableCompileCache()
+  // Node's own choice is the shared temporary folder, where another user could leave code for it to run.
+  enableCompileCache(process.env.NODE_COMPILE_CACHE || join(userCache(), 'one-machine'))
   const { main, reportError } = await import('./main.ts')
   if (argv.includes('--explain')) await collectGarbageSooner()
   if (first !== 'serve' && !first.startsWith('-')) return main(argv, 'one-machine')
