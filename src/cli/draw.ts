@@ -12,10 +12,10 @@ import type { RunInputs } from '../simulation/trace/run-inputs.ts'
 import { figureSvg } from '../ui/teaching/share/figure/figure-svg.tsx'
 import { type FigureRun, scenarioFigure } from '../ui/teaching/share/figure/scenario-figure.ts'
 import { parseArguments } from './arguments.ts'
-import { readText, writeParts } from './file-access.ts'
+import { STANDARD_STREAM, writeParts } from './file-access.ts'
 import type { Printed } from './lab.ts'
 import { overridesOf, SELECTION_OPTIONS } from './selection.ts'
-import { TextFile } from './text-file.ts'
+import { readNamedFile, TextFile } from './text-file.ts'
 import { DRAW_USAGE } from './usage.ts'
 
 const { file, link, seed, set } = SELECTION_OPTIONS
@@ -37,7 +37,7 @@ interface Source {
 }
 
 function sourceInFile(path: string): Source {
-  const file = TextFile.read(path, readText(path))
+  const file = readNamedFile(path).scenario
   if (file) return { file }
   throw new BadInput(
     `${path} is not a scenario’s text, which has a line such as “system lost-reply”.`,
@@ -63,10 +63,10 @@ async function sourceInLink(address: string): Promise<Source> {
 
 export async function draw(argv: readonly string[]): Promise<Printed> {
   const { values, positionals } = parseArguments(argv, OPTIONS, DRAW_USAGE)
-  const { file: path, link: address, out, machines = false } = values
+  const { file: path, link: address, out = STANDARD_STREAM, machines = false } = values
   if (positionals.length > 0 || (path === undefined) === (address === undefined))
     throw new BadInput(`Name one text with --file, or one link with --link. Usage: ${DRAW_USAGE}`)
-  if (out !== undefined && !/\.svg$/i.test(out))
+  if (out !== STANDARD_STREAM && !/\.svg$/i.test(out))
     throw new BadInput(
       `The figure is an SVG, so --out takes a name that ends in .svg, not “${out}”.`,
     )
@@ -92,7 +92,7 @@ export async function draw(argv: readonly string[]): Promise<Printed> {
   const title = parseText(text).title?.text ?? ''
   const figure = await scenarioFigure({ document, title, text, runs, hasMachines: machines })
   const svg = `${forXml(renderToStaticMarkup(figureSvg(figure)))}\n`
-  if (out === undefined) return { text: svg, status: 0 }
+  if (out === STANDARD_STREAM) return { text: svg, status: 0 }
   writeParts(out, [svg])
   return { text: '', status: 0 }
 }

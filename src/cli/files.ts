@@ -1,6 +1,7 @@
 /** Files named on the command line: scenarios, and makefiles with their directory. */
 import { readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path'
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import {
   formatProblem,
@@ -17,8 +18,8 @@ import { BadInput } from '../simulation/engine/assert.ts'
 import { withMakefile } from '../systems/make/intake/own-makefile.ts'
 import { neededVariables, packMakefile } from '../systems/make/intake/pack.ts'
 import { type Folder, folderPath } from '../systems/make/makefile/folder.ts'
-import { accessFile, readText } from './file-access.ts'
-import { TextFile } from './text-file.ts'
+import { accessFile, readInput, STANDARD_STREAM } from './file-access.ts'
+import { readNamedFile, type TextFile } from './text-file.ts'
 
 /** Symbolic links that lead out of the directory are listed, but not followed. */
 export function diskFolder(directory: string): Folder {
@@ -42,7 +43,8 @@ export function diskFolder(directory: string): Folder {
         : readdirSync(join(root, path))
             .filter((name) => !/[\r\n]/.test(name))
             .map((name) => (typeOf(path + name) === 'directory' ? `${name}/` : name)),
-    read: (path) => (typeOf(path) === 'file' ? readText(join(root, path)) : null),
+    read: (path) =>
+      typeOf(path) === 'file' ? legacyHookDecode(readInput(join(root, path))) : null,
   }
 }
 
@@ -51,17 +53,16 @@ export function loadFile(
   goal = '',
   variables: ReadonlyMap<string, string> = new Map(),
 ): ScenarioDocument | TextFile {
-  if (accessFile(path, 'read', () => statSync(path).isDirectory())) {
+  if (path !== STANDARD_STREAM && accessFile(path, 'read', () => statSync(path).isDirectory())) {
     const name = makefileAmong(readdirSync(path))
     if (!name) throw new BadInput(`${path} is a directory without a Makefile.`)
     return loadFile(join(path, name), goal, variables)
   }
-  const text = readText(path)
+  const { text, scenario } = readNamedFile(path)
   if (text.trim() === '') throw new BadInput(`The file ${path} is empty.`)
-  const lines = TextFile.read(path, text)
-  if (lines) {
+  if (scenario) {
     requireNoMakeOptions(path, goal, variables)
-    return lines
+    return scenario
   }
   const problem = formatProblem(basename(path), text)
   if (problem) throw new BadInput(problem, path)

@@ -1,6 +1,7 @@
 /** A scenario's text as `--file`. The resolver loads on demand, because it needs the systems' descriptions. */
 
 import { basename } from 'node:path'
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js'
 import { NS_PER_MS } from '../base/time-units.ts'
 import type { TextMemory } from '../many-runs/text/memory.ts'
 import type { Resolution, ResolveOptions } from '../many-runs/text/resolve.ts'
@@ -16,6 +17,8 @@ import type { ResolvedRun, ResolvedText } from '../scenario/text/resolved-text.t
 import { isTextFile, systemProblem } from '../scenario/text/text-file.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
 import type { RunInputs } from '../simulation/trace/run-inputs.ts'
+import { encodingProblem } from '../ui/site/loading/encoding-problem.ts'
+import { readInput } from './file-access.ts'
 
 const SENTENCES_MAX = 20
 
@@ -117,4 +120,14 @@ export class TextFile {
     this.memory ??= new (await import('../many-runs/text/memory.ts')).TextMemory()
     return this.memory
   }
+}
+
+/** Reads UTF-8, or UTF-16 if a byte order mark says so. `scenario` is present if the file is a scenario's text. */
+export function readNamedFile(path: string): { text: string; scenario: TextFile | undefined } {
+  const bytes = readInput(path)
+  const text = legacyHookDecode(bytes)
+  const scenario = TextFile.read(path, text)
+  const problem = scenario && encodingProblem(bytes)
+  if (problem) throw new BadInput(problem, path)
+  return { text, scenario }
 }

@@ -284,6 +284,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<string, Permission>> = {
       'many-runs/text',
       ...makefile,
       'scenario/registry',
+      'ui/site/loading/encoding-problem',
     ],
     packages: ['node:*', 'serve-static', 'compression', '@exodus/bytes/*'],
   },

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { withoutFence } from '../../../scenario/document/loading/input-file.ts'
 import { systemIn } from '../../../scenario/text/parse.ts'
 import { isTextFile } from '../../../scenario/text/text-file.ts'
+import { encodingProblem } from '../../site/loading/encoding-problem.ts'
 import { gallery } from '../../site/loading/library.ts'
 import type { Input } from '../../site/loading/read-files.ts'
 import type { Store } from '../../store/app-state.ts'
@@ -31,8 +32,10 @@ export async function openTextFile(store: StoreApi<Store>, input: Input): Promis
   const text = withoutFence(input.text).replace(/\r\n?/g, '\n')
   const lessons = gallery.map(({ id }) => id)
   if (!isTextFile(input.name, text, lessons)) return false
-  await open(store, input.name, text).catch(({ message }: Error) =>
-    store.getState().notify({ sentence: `${input.name} cannot be opened. ${message}` }),
-  )
+  const refuse = (reason: string): void =>
+    store.getState().notify({ sentence: `${input.name} cannot be opened. ${reason}` })
+  const problem = input.bytes && encodingProblem(input.bytes)
+  if (problem) refuse(problem)
+  else await open(store, input.name, text).catch(({ message }: Error) => refuse(message))
   return true
 }

@@ -5,6 +5,8 @@ import { MAKEFILE_BYTES_MAX, makefileAmong } from '../../../scenario/document/lo
 export interface Input {
   readonly name: string
   readonly text: string
+  /** Only a single file has them, and not a packed folder. */
+  readonly bytes?: Uint8Array
 }
 /** By path within the folder; a file is opened only if the makefile includes it. */
 type Listing = Map<string, () => Promise<File>>
@@ -19,7 +21,7 @@ async function readFile(file: File): Promise<Input> {
   if (file.size > MAKEFILE_BYTES_MAX) throw new Error(`${name} is longer than a megabyte.`)
   const buffer = await file.arrayBuffer().catch(() => null)
   if (!buffer) throw new Error(`${name} could not be read.`)
-  return { name, text: legacyHookDecode(buffer) }
+  return { name, text: legacyHookDecode(buffer), bytes: new Uint8Array(buffer) }
 }
 
 /** From a file input, with or without `webkitdirectory`. */
