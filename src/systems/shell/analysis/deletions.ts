@@ -3,6 +3,7 @@ import type { LessonRun, Packet, RecordIndex, Trace } from '../../../analysis/ap
 import { cached, countWhile, recordsOf } from '../../../analysis/api.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { Rule } from '../records.ts'
+import { nameIn } from './request-names.ts'
 import { baseName, isRemote } from './work.ts'
 
 const deletionsOf = cached(
@@ -40,17 +41,15 @@ export interface StagedChange {
 }
 
 /** What a request stages. It has all the changes that its process proposes for one site, but names only the first. */
-export function stagedBy(
-  { trace, setup }: LessonRun,
-  { exchange, text, sent }: Packet,
-): StagedChange {
+export function stagedBy(run: LessonRun, packet: Packet): StagedChange {
+  const [{ trace, setup }, { exchange, sent }, name] = [run, packet, nameIn(run, packet)]
   const own = proposalsOf(trace).get(trace.parentOf(exchange)) ?? []
   const end = countWhile(own, ({ index }) => index < sent)
   let start = end
   while (own[start - 1]?.type === 'changeWrites') start--
   const writes = own.slice(start, end).filter((each) => each.type === 'changeWrites')
   const sites = [...groupBy(writes, ({ path }) => isRemote(setup, path)).values()].filter(
-    ([first]) => baseName(first?.path ?? '') === text,
+    ([first]) => baseName(first?.path ?? '') === name,
   )
   const deletes = new Set(sites.flat().map(({ index }) => isDeletion(trace, index)))
   return {

@@ -58,10 +58,10 @@ const retriesOf = ({ exchanges }: Round): Named[] =>
     request && !isDelivered(request) ? (rest.filter(isRequest).find(isDelivered) ?? []) : [],
   )
 
-const installedVersion = (lesson: Lesson, { sent, text }: Named): number | undefined =>
+const installedVersion = (lesson: Lesson, { sent, fields }: Named): number | undefined =>
   lesson
     .records('quorumReadEnded')
-    .findLast(({ index, path }) => index < sent && baseName(path) === text)?.version
+    .findLast(({ index, path }) => index < sent && baseName(path) === fields.subject)?.version
 
 function describeRound(lesson: Lesson, round: Round): void {
   const { kind, first, exchanges } = round

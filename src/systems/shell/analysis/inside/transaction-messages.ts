@@ -5,6 +5,7 @@ import { type Clause, wordsOf } from '../../../../analysis/inside/clauses.ts'
 import { decisionsAt } from '../../../../analysis/lesson/work.ts'
 import { stagedBy } from '../deletions.ts'
 import { isRefusal } from '../message-names.ts'
+import { nameIn } from '../request-names.ts'
 import { inDoubt, type Transaction } from '../transactions.ts'
 import { listOrCount } from '../work.ts'
 import { isLost, type Message } from './messages.ts'
@@ -60,7 +61,8 @@ function ofChange(
   const { node, packet } = request
   // The packet names only the first of the files that one site keeps.
   const { others } = stagedBy(model, packet)
-  const named = others > 0 ? `${packet.text} and ${others} more` : packet.text
+  const first = nameIn(model, packet)
+  const named = others > 0 ? `${first} and ${others} more` : first
   const files = others + 1 === writes.length ? listOrCount(writes, 'files') : named
   const rest = data.filter(
     (each) => each.packet.exchange === packet.exchange && each.node === node && !each.dashed,

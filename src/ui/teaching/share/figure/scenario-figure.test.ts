@@ -120,3 +120,14 @@ test('in a space-time diagram, a held message ends in the gap before its receive
   expect(shaft.at(-1)[1]).toBeGreaterThan(passed.y + 10)
   expect(shaft.at(-1)[1]).toBeLessThan(receiver.y - 10)
 })
+
+test('a message names a file as it was typed, although its packet cannot', async () => {
+  const { words } = await chartOf(`system whole-system
+W1 echo 1 > café
+W1 echo 2 > notes-of-the-first-week
+W2 cat café notes-of-the-first-week
+W2 rm café`)
+  for (const label of ['READ café', 'READ notes-of-the-first-week', 'DELETE café'])
+    expect(words).toContain(label)
+  expect(words).not.toContain('caf?')
+})
