@@ -148,17 +148,17 @@ test.each([
   expect(answer.err).toMatch(/Only the first 20 of 10000 problems are listed\.\n$/)
 })
 
-test('a link is drawn with its stored run, even if its text would now run differently', async () => {
-  const text = 'system process-migration\nOld migrate New\ncrash Old'
-  const [{ inputs, lines, endNs }] = (await resolvedText(text.replace('crash', '99 ms crash'))).runs
+test.each([
+  ['process-migration\nOld migrate New', 'crash Old', '99 ms crash Old', /violates/],
+  ['whole-system', '500 ms W1 ls # old', '500 ms W1 pwd', /pwd/],
+])('in %j, a link with “%s” is drawn with its stored run', async (system, line, former, words) => {
+  const [text, ran] = [line, former].map((last) => `system ${system}\n${last}`)
+  const [{ inputs, lines, endNs }] = (await resolvedText(ran)).runs
   const resolved = { text, main: { inputs, lines, endNs } }
   const ownScenario = { title: '', instructions: '', text, resolved }
   const link = encodeLink({ inputs, ownScenario, cursor: BEGIN, selection: null, view: USUAL_VIEW })
-  const losesProgram = ({ out }) => /This violates/.test(wordsOf(out))
-  expect([await command('draw', '--link', link), await draw(text)].map(losesProgram)).toEqual([
-    true,
-    false,
-  ])
+  expect(wordsOf((await command('draw', '--link', link)).out)).toMatch(words)
+  expect(wordsOf((await draw(text)).out)).not.toMatch(words)
 })
 
 test('another format, a lesson and a link without a text are refused', async () => {

@@ -53,7 +53,8 @@ async function sourceInLink(address: string): Promise<Source> {
     )
   if (resolved && !isDeepStrictEqual(inputs.interventions, resolved.main.inputs.interventions))
     process.stderr.write('The link’s run differs from its text, and only the text is drawn.\n')
-  const hasRun = resolved && withoutComments(text, runsShell(document)) === resolved.text
+  const bare = (words: string): string => withoutComments(words, runsShell(document))
+  const hasRun = resolved && bare(text) === bare(resolved.text)
   return {
     file: new TextFile(document, text),
     present: inputs,
