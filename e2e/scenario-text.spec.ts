@@ -45,6 +45,15 @@ test('the picture follows the typing, and the text follows the pointing', async 
   await expect(line('compare')).toBeHidden()
 })
 
+test('a line without an effect says so', async ({ app, page }) => {
+  await app.openLink(linkToCalls('lost-reply', [[100, 'A', 'add 5']]))
+  await page.getByRole('button', { name: 'Edit as text', exact: true }).click()
+  await expect(page.getByLabel('The scenario’s lines')).toContainText('105')
+  await replaceLines(page, 'system lost-reply\nA add 5\nhide NOSUCH')
+  await expect(page.locator('.cm-line').last()).toContainText(/hide NOSUCH.*not hidden/)
+  await expect(app.story).toContainText('Nothing is hidden for “NOSUCH”.')
+})
+
 test('the guide has the system’s faults, and a parameter has no curve', async ({ app, page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const text = page.getByLabel('The scenario’s lines')
