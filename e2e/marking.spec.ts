@@ -126,12 +126,12 @@ test('a teacher sets a challenge, two students solve it, and an exported spreads
   await page.getByRole('combobox', { name: /^Layout/ }).selectOption('folders')
   await expect(page.locator('tbody th')).toHaveText(['Ада', 'Tue'])
 
-  // Only the first row reaches the worker, so the job cannot end before Cancel is pressed.
+  // Only the first row's runs, with its fault and without, reach the worker, so the job cannot end before Cancel is pressed.
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype
+    let runsLeft = 2
     Worker.prototype.postMessage = function (...args) {
-      Worker.prototype.postMessage = () => {}
-      postMessage.apply(this, args)
+      if (runsLeft-- > 0) postMessage.apply(this, args)
     }
   })
   await page.getByLabel('Students’ names and links').fill(`Al ${zoe}\n`.repeat(600))
