@@ -1,42 +1,48 @@
-/** The heading of a compared run. */
+/** The heading of a scenario's figure. */
 
 import { joinWithAnd } from '../../../base/words.ts'
 import { applicableParameters } from '../../../scenario/document/by-hand.ts'
-import type { ScenarioDocument } from '../../../scenario/document/document.ts'
+import type { Parameter, ScenarioDocument } from '../../../scenario/document/document.ts'
 import { holds, valuesOf } from '../../../scenario/document/parameters.ts'
 import { assignmentsIn } from '../../../scenario/text/parse.ts'
-import type { ParsedText } from '../../../scenario/text/parsed-text.ts'
+import type { Heading, ParsedText } from '../../../scenario/text/parsed-text.ts'
 import type { PlannedRun } from './outcome.ts'
 import { describeValues } from './parameter-values.ts'
 
 /** A fingerprint's first half stands for the values, and its second for the events. */
 const eventsOf = ({ summary }: PlannedRun): string | undefined => summary?.fingerprint.split('·')[1]
 
+const keysIn = (line: Heading | undefined): string[] =>
+  assignmentsIn(line?.text ?? '').map((each) => each.replace(/=.*/, '').toLowerCase())
+
 /**
- * It names only the values of `compare`, because one run cannot tell whether a value has an effect on it. For example,
- * `C1 synchronize 0 10 10` gives its own delays, whatever `set path=slow-request` says. Two runs can tell.
+ * It names the compared values, and the variants that `set` chooses, such as “Replication: asynchronous”, without which
+ * a reader would blame the usual protocol. It states no number from `set`, because one run cannot tell whether it is used.
+ * For example, `C1 synchronize 0 10 10` gives its own delays, although `set` has chosen “17 ms out, 3 ms back”.
  */
 export function headingOf(
   document: ScenarioDocument,
-  { compare }: ParsedText,
+  { set, compare }: ParsedText,
   run: PlannedRun,
   other?: PlannedRun,
 ): string {
-  const keys = assignmentsIn(compare?.text ?? '').map((each) =>
-    each.replace(/=.*/, '').toLowerCase(),
-  )
   const all = valuesOf(document, run.inputs.parameters)
-  const compared = document.switches.filter(({ key }) => keys.includes(key.toLowerCase()))
-  const hasSeed = keys.includes('seed')
+  const isCompared = ({ key }: Parameter): boolean => keysIn(compare).includes(key.toLowerCase())
+  const used = applicableParameters(document, all).filter(({ usedWhen = [] }) =>
+    usedWhen.every((condition) => holds(condition, all)),
+  )
+  const describe = ({ key, default: usual }: Parameter): string =>
+    describeValues(document, { [key]: run.inputs.parameters[key] ?? usual })
+  const isVariant = (each: Parameter): boolean =>
+    keysIn(set).includes(each.key.toLowerCase()) && !/\d/.test(describe(each))
+  const hasSeed = keysIn(compare).includes('seed')
   if (other && eventsOf(run) && eventsOf(run) === eventsOf(other)) {
-    const labels = [...compared.map(({ label }) => label), ...(hasSeed ? ['Seed'] : [])]
-    return `${joinWithAnd(labels)}: no effect on these events`
+    const labels = document.switches.filter(isCompared).map(({ label }) => label)
+    return [
+      ...used.filter((each) => isVariant(each) && !isCompared(each)).map(describe),
+      `${joinWithAnd([...labels, ...(hasSeed ? ['Seed'] : [])])}: no effect on these events`,
+    ].join(' · ')
   }
-  const values = applicableParameters(document, all)
-    .filter((each) => compared.includes(each))
-    .filter(({ usedWhen = [] }) => usedWhen.every((condition) => holds(condition, all)))
-    .map(({ key, default: usual }) =>
-      describeValues(document, { [key]: run.inputs.parameters[key] ?? usual }),
-    )
+  const values = used.filter((each) => isCompared(each) || isVariant(each)).map(describe)
   return [...values, ...(hasSeed ? [`Seed: ${run.inputs.seed}`] : [])].join(' · ')
 }

@@ -1,7 +1,7 @@
 // Marks and outcomes are compared with the records of their runs. The oracle imports no drawing code.
 
 import { globSync, readFileSync } from 'node:fs'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { hasFailed, invariantsAt } from '../../../analysis/invariants.ts'
 import { callMarks } from '../../../analysis/sandbox/drawn-model.ts'
 import { mentionsId } from '../../../analysis/wording/transaction-names.ts'
@@ -248,4 +248,17 @@ test.each([
   expect(pictures.at(-1).plan.heading).toBe(heading)
 })
 
-afterAll(() => expect(Object.values(reached), JSON.stringify(reached)).not.toContain(0))
+test('the texts above have reached each kind of claim', () => {
+  expect(Object.values(reached), JSON.stringify(reached)).not.toContain(0)
+})
+
+test.each([
+  ['primary-backup; set replication=asynchronous', /^Replication: asynchronous$/],
+  ['stale-cache; set policy=callback timeoutSeconds=5 opens=3', /^[^·]*callback[^·]*$/i],
+  ['paxos; set retry=off backoff=off', /^Automatic retries[^·]*$/],
+  ['whole-system; set pool=2 dirtyKBps=0', /^$/],
+  ['mutual-exclusion; set n=4', /^$/],
+])('the heading of %j has the variants that its run uses, and no number', async (lines, words) => {
+  const [{ plan }] = await picturesIn(`${lines}; wait 1 ms`)
+  expect(plan.heading).toMatch(words)
+})
