@@ -6,6 +6,7 @@ import { ACTION_TABLE, actsOn } from '../../simulation/trace/actions.ts'
 import { MAIN_NETWORK } from '../../simulation/trace/networks.ts'
 import { type Intervention, PPM } from '../../simulation/trace/run-inputs.ts'
 import { faultLine } from '../../simulation/trace/typed-faults.ts'
+import { machineNamed, type System } from './system.ts'
 
 /** It never rounds. */
 export function timeWords(ns: number): string {
@@ -28,9 +29,12 @@ function amountWords({ action, amount }: Intervention): string {
   return byUnit[ACTION_TABLE[action].amount?.unit ?? ''] ?? ''
 }
 
-/** A fault's line, with these words for what it strikes. */
-export const faultWords = (fault: Intervention, target: string): string =>
-  [faultWord(fault.action as FaultName), target, amountWords(fault)].filter(Boolean).join(' ')
+/** A fault's line, with these words for what it strikes. If a machine is named `drop`, the line begins with `lose`. */
+export function faultWords(system: System, fault: Intervention, target: string): string {
+  const usual = faultWord(fault.action as FaultName)
+  const word = machineNamed(system, usual) ? fault.action : usual
+  return [word, target, amountWords(fault)].filter(Boolean).join(' ')
+}
 
 function targetWords({ action, target }: Intervention): string[] {
   if (actsOn(action, 'network'))
@@ -42,8 +46,8 @@ function targetWords({ action, target }: Intervention): string[] {
 }
 
 /** From the shortest to the most precise. The resolver may read one as another action, so the writer tries each. */
-export function wordingsOf(action: Intervention): string[] {
+export function wordingsOf(system: System, action: Intervention): string[] {
   if (action.text !== undefined) return [`${action.target} ${action.text}`.trimEnd()]
   if (action.typedOn) return [`${action.typedOn} ${faultLine(action)}`]
-  return targetWords(action).map((target) => faultWords(action, target))
+  return targetWords(action).map((target) => faultWords(system, action, target))
 }

@@ -25,7 +25,7 @@ function* namedStrikes(placer: Placer, model: LessonModel, fault: Intervention):
   const { all, phraseOf } = messagesAfter(placer, model, machine)
   const message = all.find((each) => each.name === name)
   const phrase = message && phraseOf(message)
-  if (phrase) yield [faultWords(fault, phrase)]
+  if (phrase) yield [faultWords(placer.system, fault, phrase)]
 }
 
 /** A start is the waits before the line, and then the words that it begins with. */
@@ -49,6 +49,10 @@ function* startsNear(
     yield [`wait ${timeWords(Number((ns - nextNs).toPrecision(digits)))}`, '']
 }
 
+/** A fault on the next message, whichever that is, starts like a fault on a machine. */
+export const namesMessage = ({ action, isRelease }: Move): boolean =>
+  !isRelease && isStrike(action) && !action.target.includes('*')
+
 /** `held` is the index of the line whose hold the move releases. `modelOf` simulates the lines so far. */
 export async function* choicesFor(
   placer: Placer,
@@ -61,12 +65,11 @@ export async function* choicesFor(
   const released = [message && messageWords(message), action.target]
   const own = isRelease
     ? released.flatMap((words) => (words ? `release ${words}` : []))
-    : wordingsOf(action)
-  // A fault on the next message, whichever that is, starts like a fault on a machine.
-  const namesMessage = !isRelease && isStrike(action) && !action.target.includes('*')
-  const wordings = [...(step && !namesMessage ? withoutStart(step) : []), ...own]
+    : wordingsOf(placer.system, action)
+  const isNamed = namesMessage(move)
+  const wordings = [...(step && !isNamed ? withoutStart(step) : []), ...own]
   if (step) yield [step.line.text]
-  if (namesMessage) yield* namedStrikes(placer, await modelOf(), action)
+  if (isNamed) yield* namedStrikes(placer, await modelOf(), action)
   else if (!isPinned)
     for (const start of startsNear(placer, await modelOf(), move))
       for (const words of wordings) yield start.with(-1, start.at(-1) + words)
@@ -84,6 +87,6 @@ export function timedLine(system: System, action: Intervention): string {
     if (typeof plan !== 'object' || plan.kind !== 'act' || plan.rejoins) return false
     return isSameAction({ ...plan.action, time: action.time }, action)
   }
-  const lines = wordingsOf(action).map((words) => `${timeWords(action.time)} ${words}`)
+  const lines = wordingsOf(system, action).map((words) => `${timeWords(action.time)} ${words}`)
   return lines.find(isMeant) ?? formatIntervention(action)
 }

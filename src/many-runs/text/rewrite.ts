@@ -11,7 +11,7 @@ import {
   type RunInputs,
 } from '../../simulation/trace/run-inputs.ts'
 import { valuesBeyond, withNames, withSetLine } from './headings.ts'
-import { type Choice, timedLine } from './line-choices.ts'
+import { type Choice, namesMessage, timedLine } from './line-choices.ts'
 import { TextMemory } from './memory.ts'
 import { movesOf } from './moves.ts'
 import { editedPieces, type Piece, piecesOf } from './pieces.ts'
@@ -23,7 +23,7 @@ import { pastOf, type Task, Writer } from './writer.ts'
 export type WrittenText = Resolution & { readonly text: string }
 
 export interface WriteOptions extends Pick<ResolveOptions, 'memory' | 'beforeRun'> {
-  /** Each new line has its instant, so that the run keeps its checksum. */
+  /** Each new action keeps its instant, so that the run keeps its checksum. */
   readonly keepsInstants?: boolean | undefined
 }
 
@@ -41,13 +41,14 @@ function rowsOf({ rows, step }: Piece, choice: Choice): string[] {
 interface Edit {
   readonly text: string
   readonly run: ResolvedRun
-  readonly keepsInstants: boolean
+  /** It has too many new actions to try lines for them. */
+  readonly isLong: boolean
 }
 
 async function editedRows(task: Task, { runs, system }: Placer, edit: Edit): Promise<string[]> {
   const isShell = runsShell(task.document)
   const old = piecesOf(edit.text, parseText(edit.text, isShell), edit.run)
-  const run = edit.keepsInstants ? undefined : await runs.runOf(pastOf(task.actions))
+  const run = task.keepsInstants ? undefined : await runs.runOf(pastOf(task.actions))
   const pieces = editedPieces(old, edit.run, task.actions, (action) =>
     run ? movesOf(action, run.model) : [{ action, ns: action.time }],
   )
@@ -76,7 +77,9 @@ async function editedRows(task: Task, { runs, system }: Placer, edit: Edit): Pro
       continue
     }
     const later = moves.slice(i + 1).filter((each) => each !== undefined)
-    const found = !run && piece.isNew ? undefined : await writer.write(move, later)
+    // A fault on a message takes its instant from that message, so it can have the picture's words in any case.
+    const isTimed = !run && piece.isNew && (edit.isLong || !namesMessage(move))
+    const found = isTimed ? undefined : await writer.write(move, later)
     const choice = found ?? [timedLine(system, move.action)]
     if (!found) writer.keep(choice.join(), move)
     rows.push(...rowsOf(piece, choice))
@@ -114,10 +117,17 @@ export async function rewriteText(
   // Before the user's first line, a session without the opening line runs the lesson's script.
   const hasScript = runsShell(document) && !inputs.interventions.some(isOpeningLine)
   const isLong = actions.length - interventions.length > PLAIN_LINES_MAX
-  const rows = await editedRows({ document, headings, actions, options }, empty.placer, {
+  const task = {
+    document,
+    headings,
+    actions,
+    options,
+    keepsInstants: keepsInstants || hasScript || isLong,
+  }
+  const rows = await editedRows(task, empty.placer, {
     text: valued,
     run: { ...main, inputs: { ...main.inputs, interventions } },
-    keepsInstants: keepsInstants || hasScript || isLong,
+    isLong,
   })
   return resolved(rows.join('\n'))
 }

@@ -115,6 +115,37 @@ test.for(corpus('own-scenarios'))(
   },
 )
 
+describe('a scenario without a text', () => {
+  /** Writes the run of `text` afresh. */
+  async function written(text, keepsInstants) {
+    const document = libraryDocument(systemIn(text))
+    const { problems, resolved } = await resolveText(document, text, { memory })
+    expect(problems).toBeUndefined()
+    const { inputs } = resolved.main
+    const result = await writeText(document, inputs, { memory, keepsInstants })
+    expect(result.problems).toBeUndefined()
+    expect(result.resolved.main.inputs.interventions).toEqual(inputs.interventions)
+    return result.text
+  }
+
+  test('names a struck message as the picture does, and keeps its instants', async () => {
+    const lines = 'W1 group join g P1 P2\nW1 group send -a g hi\ndrop hi to P2\ncrash P1'
+    expect(await written(`system whole-system\n${lines}`, true)).toMatch(
+      / ms W1 group send -a g hi\ndrop [^/]*hi[^/]* from W1 to P2\n[\d.]+ m?s crash P1\n$/,
+    )
+  })
+
+  test.each([
+    ['drop', 'lose PREPARE', /\nlose .*PREPARE/],
+    ['restart', 'crash F1\nreboot F1', /\breboot F1\n/],
+    ['fail', 'wreck F1', /\bwreck F1\n/],
+  ])('is written although a machine is named “%s”', async (name, lines, expected) => {
+    const text = `system whole-system\nset names=P1:${name}\nW1 echo 5 > f\n${lines}`
+    for (const keepsInstants of [true, false])
+      expect(await written(text, keepsInstants)).toMatch(expected)
+  })
+})
+
 test('a removed line takes its caption along, and leaves its comment and the other lines', async () => {
   const { text } = await edited(
     TEXT,

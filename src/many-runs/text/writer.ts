@@ -26,6 +26,8 @@ export interface Task {
   /** The session's actions, whose results the text must have. */
   readonly actions: readonly Intervention[]
   readonly options: ResolveOptions
+  /** No action may get another instant, not even a fault that stays on its message. */
+  readonly keepsInstants: boolean
 }
 
 export class Writer {
@@ -100,7 +102,7 @@ export class Writer {
     if (hold ? isSameAction(releasedAt(hold, ns), releasedAt(hold, wanted.ns)) : lateNs === 0)
       return this.shiftNs
     const staysOnMessage = !move.isRelease && isStrike(move.action)
-    if (wanted.isPinned && !staysOnMessage) return undefined
+    if (this.task.keepsInstants || (wanted.isPinned && !staysOnMessage)) return undefined
     const shiftNs = this.shiftNs + (staysOnMessage ? 0 : lateNs)
     const indexes = new Map(this.indexes)
     if (!move.isRelease) indexes.set(move.action, placer.lines.length - 1)
