@@ -9,6 +9,7 @@ import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { newProtocol } from '../../../scenario/document/templates/new-protocol.ts'
 import { editedCopy } from '../../../sharing/links/edited-lesson.ts'
 import type { CodeProblem, Original } from '../../../sharing/links/own-copy.ts'
+import type { OwnScenario } from '../../../sharing/links/state.ts'
 import { currentExercise } from '../../../sharing/upgrade/current-exercise.ts'
 import type { RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { findScenario } from '../../site/loading/library.ts'
@@ -17,6 +18,7 @@ import { isAtResult } from '../../store/changes/experiment.ts'
 import { appliedChanges } from '../../store/changes/values.ts'
 import { withAnnotation } from '../../store/links/link.ts'
 import { loadFailure } from '../../store/load-failure.ts'
+import { shownTitle } from '../../store/own-scenario.ts'
 import { endOf } from '../../store/playback/lesson-playback.ts'
 import { afterRun } from '../../store/runs/when-ready.ts'
 import { sourceOf, whyCodeIsFixed } from '../../store/scenario.ts'
@@ -39,6 +41,8 @@ const STEPS_LEFT_OUT = 'The teacher’s pages do not fit this code, and are left
 const CHALLENGE_LEFT_OUT = 'The challenge does not fit this code, and is left out until it does.'
 const NOT_IN_LECTURE =
   'Your lecture keeps its code, and this edit is under Drafts. To give it to students, choose Add what is on screen in the outline.'
+const scenarioLeftOut = (own: OwnScenario): string =>
+  `The edited code runs, and is shared, without the title, text and captions of “${shownTitle(own)}”. That scenario itself is unchanged.`
 
 type Teaching = Pick<AppState, 'annotation' | 'challenge'>
 
@@ -148,7 +152,8 @@ export function loadCode(store: StoreApi<Store>): boolean {
   const taught = withTeaching(copy.document, teaching)
   const source = taught ?? { document: copy.document, authored: true }
   const { document } = source
-  const earlier = state.refused === null && !leftOut ? state.notice : null
+  const kept = state.refused === null && !leftOut ? state.notice : null
+  const earlier = state.ownScenario ? { sentence: scenarioLeftOut(state.ownScenario) } : kept
   const sentence = teaching.challenge === null ? STEPS_LEFT_OUT : CHALLENGE_LEFT_OUT
   const leavesLecture = lecture?.id !== undefined && sourceOf(state)?.document === original
   const notice = !taught ? { sentence } : leavesLecture ? { sentence: NOT_IN_LECTURE } : earlier
