@@ -58,21 +58,24 @@ interface Props {
   readonly parameter: Parameter
 }
 
+/** A curve's runs would keep the instants of a text's run. Among other users, they have no actions. */
+const hasNoCurve = (state: AppState): boolean =>
+  state.ownScenario?.text !== undefined && !isAmongOtherUsers(state)
+
 function reasonWithoutCard(state: AppState): string | null {
   if (isAmongOtherUsers(state)) return null
   if (keepsOwnValues(state)) return `${HIDDEN} Its picture keeps the lesson’s own values.`
   if (state.hiddenFrom !== null || hasOpenQuestion(state)) return HIDDEN
-  return placeOf(state) === 'sandbox' && isEmptySandbox(state)
+  return placeOf(state) === 'sandbox' && isEmptySandbox(state) && !hasNoCurve(state)
     ? 'Do something in the Sandbox first. Its result for each value then appears here.'
     : null
 }
 
 export function ParameterCard(props: Props): ReactElement {
   const reason = useApp(reasonWithoutCard)
-  // A curve's runs would keep this run's instants. Among other users, they have no actions.
-  const hasText = useApp((s) => s.ownScenario?.text !== undefined && !isAmongOtherUsers(s))
+  const hasCurve = !useApp(hasNoCurve)
   if (reason) return <p className="parameter-card card-note">{reason}</p>
-  if (!hasText) return <OpenCard {...props} />
+  if (hasCurve) return <OpenCard {...props} />
   return (
     <section className="parameter-card" aria-label="Result of this parameter">
       <p className="card-note">
