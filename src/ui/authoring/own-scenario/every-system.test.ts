@@ -182,13 +182,26 @@ test('“What if?” and a challenge begin from the scenario, and leave it as it
   expect(SCENARIOS.latest().entries).toEqual(stored)
 })
 
-test('a file stays a scenario when its lesson is rewritten, but not when its run is corrected', async () => {
+test('a file stays a scenario when its lesson is rewritten', async () => {
   const { state } = await author(LOST_REPLY)
   const json = await (await FILES.json(state())).text()
   const lesson = { ...state().document, subtitle: 'Rewritten', challenges: [] }
-  const read = (today) => scenarioOfFile(JSON.parse(json), json, today)
-  expect(read(lesson).ownScenario.text).toBe(LOST_REPLY)
-  expect(read({ ...lesson, revision: lesson.revision + 1 })).toBeNull()
+  expect(scenarioOfFile(JSON.parse(json), json, lesson).ownScenario.text).toBe(LOST_REPLY)
+})
+
+test('a file of another revision opens with its text, and offers the saved run', async () => {
+  const text = `${LOST_REPLY}\ncompare duplicateTable=volatile`
+  const tab = await author(text)
+  const document = { ...tab.state().document, revision: tab.state().document.revision + 1 }
+  const json = await (await FILES.json({ ...tab.state(), document })).text()
+  const { store, state, finish, act } = scenarioTab()
+  await finish(openFile(store, libraryDocument, { name: 'a.json', text: json }))
+  expect([state().ownScenario?.text, actionsOf(state())]).toEqual([text, actionsOf(tab.state())])
+  expect(state().other.inputs.parameters.duplicateTable).toBe('volatile')
+  expect(state().notice.sentence).toContain('the run may have changed')
+  await act((s) => s.notice.action.run())
+  expect([state().ownScenario, state().notice]).toEqual([null, null])
+  expect(state().document.revision).toBe(document.revision)
 })
 
 const openText = async (name, text) => {

@@ -129,7 +129,7 @@ test('an earlier version says so, and its edit is kept as a copy', async () => {
   for (const line of ['pwd', 'ls']) await tab.type(line)
   expect(kept()).toEqual([
     ['Mine', 'ls', 'ps'],
-    ['Mine (copy)', 'ls', 'pwd', 'ls'],
+    ['Mine', 'ls', 'pwd', 'ls'],
   ])
 })
 
@@ -141,8 +141,9 @@ test('two tabs that edit one scenario keep both versions', async () => {
   await tab.type('pwd')
   expect(kept()).toEqual([
     ['Mine', 'ls', 'ps'],
-    ['Mine (copy)', 'ls', 'pwd'],
+    ['Mine', 'ls', 'pwd'],
   ])
+  expect(pageUser().text(ScenarioList)).toMatch(/Mine \(2\) ls · 2 actions.*Mine ls · 2 actions/s)
 })
 
 test('the students’ link stores nothing, even in its author’s tab, until it gets another title', async () => {

@@ -22,6 +22,9 @@ import { versions } from './versions.ts'
 const TOO_LARGE =
   'This edit is not kept in the browser, because no link can hold it. Use Save your own copy under Share.'
 
+const KEPT_AS_COPY =
+  'This browser has another version of this scenario, so your edit is kept as a copy. The gallery lists both.'
+
 function noteOpening(store: StoreApi<Store>, own: OwnScenario, link: string): void {
   const shown = storedScenario(own, link)
   versions.set(own, { shown: link, stored: shown })
@@ -56,10 +59,8 @@ function keepEdit(
   const kept = SCENARIOS.keepEdit(storedScenario(own, link), base)
   if (kept.id === id) versions.set(own, { shown: link, stored: kept })
   else {
-    notify({
-      sentence: `This browser has another version of this scenario, so your edit is kept as “${kept.title}”.`,
-    })
-    replaceScenario(store, { id: kept.id, title: kept.title }, kept)
+    notify({ sentence: KEPT_AS_COPY })
+    replaceScenario(store, { id: kept.id }, kept)
   }
   if (wasSaved && !SCENARIOS.latest().isSaved) notify({ sentence: notStored(SCENARIOS) })
 }

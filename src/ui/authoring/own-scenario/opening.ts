@@ -5,9 +5,7 @@ import { findScenario } from '../../site/loading/library.ts'
 import type { Store } from '../../store/app-state.ts'
 import { readLink } from '../../store/links/link.ts'
 import { newScenario, shownTitle } from '../../store/own-scenario.ts'
-import { titleAmong } from '../../store/own-work/versions.ts'
 import { type SavedScenario, scenarioOfFile } from './scenario-file.ts'
-import { reworded } from './scenario-text.ts'
 import { openAtEnd } from './showing.ts'
 import { linkToStore, SCENARIOS, storedLink, storedScenario } from './stored-scenarios.ts'
 import { versions } from './versions.ts'
@@ -25,19 +23,27 @@ export async function openStored(store: StoreApi<Store>, id: string): Promise<vo
   if (sentence) notify({ sentence })
 }
 
-/** Returns false if the file can only be opened as a saved session. */
+const OTHER_REVISION =
+  'This file was saved with another revision of its system, so the run may have changed.'
+
+/** Returns false if the file can only be opened as a saved session, which `openSession` does. */
 export async function openScenarioFile(
   store: StoreApi<Store>,
   file: ScenarioDocument,
   json: string,
+  openSession: () => void,
 ): Promise<boolean> {
   const document = await Promise.resolve(findScenario(file.id)).catch(() => undefined)
   const saved = document && scenarioOfFile(file, json, document)
-  if (saved) await openImported(store, document, saved)
-  return Boolean(saved)
+  if (!saved) return false
+  await openImported(store, document, saved)
+  const action = { label: 'Open the saved run without its text', run: openSession }
+  if (file.revision !== document.revision)
+    store.getState().notify({ sentence: OTHER_REVISION, action })
+  return true
 }
 
-/** Keeps a file's scenario beside any other version. */
+/** Keeps a file's scenario as it is written, beside any other version. */
 export async function openImported(
   store: StoreApi<Store>,
   document: ScenarioDocument,
@@ -48,10 +54,7 @@ export async function openImported(
   const link = linkToStore({ ...opening, ownScenario: saved.ownScenario })
   const known = all.find((each) => SCENARIOS.isSame(each, storedScenario(saved.ownScenario, link)))
   if (known?.id) return openStored(store, known.id)
-  const { title } = saved.ownScenario
-  const isTaken = title !== '' && all.some((each) => each.title === title)
-  const words = isTaken ? { title: titleAmong(title, 'from the file', all) } : {}
-  const ownScenario = { ...newScenario(), ...reworded(saved.ownScenario, words) }
+  const ownScenario = { ...newScenario(), ...saved.ownScenario }
   versions.set(ownScenario, { shown: '' })
   openAtEnd(store, { ...opening, ownScenario })
 }

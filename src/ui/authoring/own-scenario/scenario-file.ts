@@ -112,7 +112,8 @@ function checksumAsWritten(json: string): string | null {
 
 /**
  * The scenario of a file, in today's lesson. `json` is the file as it was read, before any upgrade. Null if its system has
- * been edited, or the lesson's run has been corrected since, because then only the file itself gives its run.
+ * been edited, because then only the file itself gives its run. The same holds for another revision of the lesson, but a
+ * text can be read only in the library's lesson, and must not be lost.
  */
 export function scenarioOfFile(
   file: ScenarioDocument,
@@ -120,7 +121,7 @@ export function scenarioOfFile(
   lesson: ScenarioDocument,
 ): SavedScenario | null {
   const isUnedited = checksumAsWritten(json) === (file.saved?.checksum ?? UNMARKED_FILE_CHECKSUM)
-  if (!isUnedited || file.revision !== lesson.revision) return null
+  if (!isUnedited || (file.revision !== lesson.revision && !file.saved?.link)) return null
   const read = orRefused(() => ({ ok: true, ...contentsOf(file, lesson) }) as const)
   return read.ok ? { inputs: read.inputs, ownScenario: withTextOf(file, read.ownScenario) } : null
 }

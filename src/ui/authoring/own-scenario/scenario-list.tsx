@@ -35,10 +35,11 @@ export function ScenarioList(): ReactElement | null {
       <h2 id={heading}>Your scenarios</h2>
       <ul>
         {scenarios.toReversed().map((scenario) => {
-          const [{ id = '' }, title] = [scenario, shownTitle(scenario)]
-          const isClear =
-            scenario.title.trim() !== '' &&
-            scenarios.every((each) => each === scenario || shownTitle(each) !== title)
+          const { id = '' } = scenario
+          const namesakes = scenarios.filter((each) => shownTitle(each) === shownTitle(scenario))
+          const number = namesakes.indexOf(scenario) + 1
+          const title = `${shownTitle(scenario)}${number > 1 ? ` (${number})` : ''}`
+          const isClear = scenario.title.trim() !== '' && namesakes.length === 1
           const details = isClear ? '' : detailsOf(scenario, editedAt[id])
           return (
             <li key={id}>

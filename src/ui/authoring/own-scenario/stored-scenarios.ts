@@ -3,14 +3,13 @@ import { BEGIN } from '../../../analysis/cursors.ts'
 import { changedParameters } from '../../../scenario/document/parameters.ts'
 import { type LectureContents, lecturePart } from '../../../sharing/links/lecture.ts'
 import { linkOfPart } from '../../../sharing/links/lecture-pages.ts'
-import { decodeLink, encodeLink } from '../../../sharing/links/link.ts'
+import { encodeLink } from '../../../sharing/links/link.ts'
 import { type OwnScenario, USUAL_VIEW } from '../../../sharing/links/state.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { SCENARIO_KEYS, shownTitle } from '../../store/own-scenario.ts'
 import { BrowserStore } from '../../store/own-work/browser-store.ts'
-import { titleAmong, versionOfLink } from '../../store/own-work/versions.ts'
+import { versionOfLink } from '../../store/own-work/versions.ts'
 import { isLecture } from '../../teaching/lecture/stored-lecture.ts'
-import { reworded } from './scenario-text.ts'
 import '../../store/links/own-document.ts'
 
 export type StoredScenario = LectureContents
@@ -27,13 +26,6 @@ export const storedScenario = (
   lessons: [lecturePart(shownTitle({ title }), link)],
 })
 
-function withTitle(link: string, title: string): string {
-  const decoded = decodeLink(link, 'ourselves')
-  if (!decoded.ok) return link
-  const { ownScenario = { title, instructions: '' } } = decoded.state
-  return encodeLink({ ...decoded.state, ownScenario: reworded(ownScenario, { title }) })
-}
-
 export const SCENARIOS = new BrowserStore<StoredScenario>({
   noun: 'scenario',
   advice: 'To be safe, use Save your own copy under Share.',
@@ -41,10 +33,8 @@ export const SCENARIOS = new BrowserStore<StoredScenario>({
   unsavedKey: SCENARIO_KEYS.unsaved,
   read: (stored) => (isLecture(stored) ? stored : null),
   versionOf: (scenario) => versionOfLink(storedLink(scenario)),
-  copyOf(scenario, id, remark, others) {
-    const title = titleAmong(scenario.title, remark, others)
-    return { ...storedScenario({ title }, withTitle(storedLink(scenario), title)), id }
-  },
+  // The title is a line of the author's text, so only the list tells copies apart.
+  copyOf: (scenario, id) => ({ ...scenario, id }),
 })
 
 /** It has neither an id nor an instant, so two versions of a scenario are equal if their links are. */

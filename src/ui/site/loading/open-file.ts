@@ -71,15 +71,18 @@ async function openScenario(store: StoreApi<Store>, name: string, text: string):
       action: { label: 'Open in the editor', run: () => editText(store.getState(), name, text) },
     })
   const { document, ignored } = load
+  const open = (): void => {
+    openRun(ownOpening(document))
+    const warnings = new Set(ignored?.map(({ says }) => says))
+    if (ignored) notify({ sentence: [`${name} is open.`, ...warnings].join(' ') })
+    // A line typed at the start would replace the saved ones.
+    if (isSavedSession(document)) afterRun(store, () => store.getState().toEnd())
+  }
   if (isSavedScenario(document)) {
     const scenarios = await import('../../authoring/own-scenario/opening.ts').catch(() => null)
-    if (await scenarios?.openScenarioFile(store, document, text)) return
+    if (await scenarios?.openScenarioFile(store, document, text, open)) return
   }
-  openRun(ownOpening(document))
-  const warnings = new Set(ignored?.map(({ says }) => says))
-  if (ignored) notify({ sentence: [`${name} is open.`, ...warnings].join(' ') })
-  // A line typed at the start would replace the saved ones.
-  if (isSavedSession(document)) afterRun(store, () => store.getState().toEnd())
+  open()
 }
 
 /** Opens the makefile in the dialog of the make scenario, where the user can review it and run it. */

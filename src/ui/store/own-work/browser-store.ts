@@ -32,7 +32,7 @@ export interface WorkKind<Entry> {
   read(stored: unknown): Entry | null
   /** Names what an author edits, whether it was read from the storage, a link or a file. */
   versionOf(entry: Entry): string
-  /** The entry under another id. A title gets the remark, and differs from those of the `others`. */
+  /** The entry under another id. Its title may get the remark, so that it differs from those of the `others`. */
   copyOf(entry: Entry, id: string, remark: string, others: readonly Entry[]): Kept<Entry>
   /** What earlier releases stored under other keys, which begin with `prefix`. */
   readonly former?: { readonly prefix: string; entries(): readonly FormerEntry[] }
