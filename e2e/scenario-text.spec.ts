@@ -73,3 +73,57 @@ test('the guide has the system’s faults, and a parameter has no curve', async 
   await card.getByRole('button', { name: 'Compare' }).click()
   await expect(app.picture).toContainText('Run 2')
 })
+
+const textFile = (text: string) => ({
+  name: 'a.txt',
+  mimeType: 'text/plain',
+  buffer: Buffer.from(text),
+})
+
+test('an edit that becomes a copy has only what is typed, also after Enter', async ({
+  app,
+  page,
+}) => {
+  const text = page.getByLabel('The scenario’s lines')
+  const line = (words: string) => text.locator('.cm-line').filter({ hasText: words })
+  await app.open()
+  await app.file(textFile('title Mine\nsystem lost-reply\nA add 17\n'))
+  await (await openMenuFromAnywhere(page, 'S')).getByRole('button', { name: 'Crash it' }).click()
+  await expect(line('crash S')).toContainText('done')
+  await page.goBack()
+  await expect(line('crash S')).toBeHidden()
+
+  await line('A add 17').click()
+  for (const key of ['End', 'Backspace', 'Backspace']) await page.keyboard.press(key)
+  await expect(page.getByText('your edit is kept as a copy').first()).toBeVisible()
+  await page.keyboard.type('25\nA set 1')
+  await expect(page.getByRole('option', { name: 'set 10' })).toBeVisible()
+  await page.keyboard.type('\nA get')
+  await expect(line('A add 25')).toContainText('125')
+  await expect(line('A get')).toHaveText('A get1')
+  await expect(line('title')).toHaveText('title Mine')
+  await page.evaluate('location.hash = ""')
+  await expect(
+    page.getByRole('region', { name: 'Your scenarios' }).getByRole('listitem'),
+  ).toHaveText([/^Mine \(2\) .*3 actions/, /^Mine .*2 actions/])
+})
+
+test('a read that is pointed at while the write still plays follows that write', async ({
+  app,
+  page,
+}) => {
+  const lines = page.getByLabel('The scenario’s lines').locator('.cm-line')
+  await app.open()
+  await app.file(textFile('system price-of-consistency\nset r=2\n'))
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await (await openMenuFromAnywhere(page, 'A')).getByRole('button', { name: /^Write/ }).click()
+  await expect(lines.filter({ hasText: 'A write' })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible()
+  await (await openMenuFromAnywhere(page, 'B')).getByRole('button', { name: /^Read/ }).click()
+  await expect(lines.filter({ hasText: /\S/ })).toHaveText([
+    /^system/,
+    /^set/,
+    /^A write/,
+    /^B read/,
+  ])
+})

@@ -116,7 +116,7 @@ const revisiting = (which: 'own' | 'address'): Action => ({
 })
 
 /** None of these is an edit. */
-const COMING_BACK: Record<string, Action> = {
+export const COMING_BACK: Record<string, Action> = {
   reload: {
     weight: 2,
     offer: (walk) => isOpen(walk) && (async () => (walk.tab = await reloaded(walk.tab))),

@@ -6,6 +6,7 @@ import type { AppState, Mark, Store } from './app-state.ts'
 import { readyTimeOf } from './changes/by-hand.ts'
 import { awaitsExplanation } from './changes/experiment.ts'
 import { mapChoice, showsMap } from './changes/what-if.ts'
+import { pointedNs } from './editing-text.ts'
 import { isRunComplete } from './runs/on-screen.ts'
 import { whenReady } from './runs/when-ready.ts'
 
@@ -36,7 +37,7 @@ export interface ActionMenu {
 }
 
 export const instantOnScreen = (state: AppState): number =>
-  Math.max(Math.round(state.cursor.time), readyTimeOf(state))
+  Math.max(Math.round(pointedNs(state)), readyTimeOf(state))
 
 /** By default a menu acts at the instant on screen. The map shows only its chosen case's, and without one it gives way to the picture. */
 export function openMenu(store: StoreApi<Store>, menu: Partial<ActionMenu>): void {

@@ -10,6 +10,7 @@ import { comparedWordsHere } from '../../experimenting/sandbox/scenario-lines.ts
 import { presentOf } from '../../store/changes/by-hand.ts'
 import { redo } from '../../store/changes/redo.ts'
 import { StoreContext } from '../../store/context.ts'
+import { showsEditor } from '../../store/editing-text.ts'
 import { entryLinksOf } from '../../store/links/entry-links.ts'
 import { linkOf } from '../../store/links/link.ts'
 import { pictureRuns } from '../../store/pictures/step-focus.ts'
@@ -23,7 +24,7 @@ import { SCENARIOS } from '../own-scenario/stored-scenarios.ts'
 import { editAsText, editText, followerOf, removeCompareLine } from './editing.ts'
 import { fatesByLine, fatesHere, outcomesOf } from './line-notes.ts'
 import { mergeLines } from './merge-lines.ts'
-import { EditAsText, showsEditor, stopComparing } from './parts.tsx'
+import { EditAsText, stopComparing } from './parts.tsx'
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', newStorage())

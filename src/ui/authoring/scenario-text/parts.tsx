@@ -2,14 +2,13 @@
 import type { ReactElement } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 import { movingFocus } from '../../drawing/controls/focus.ts'
-import { isNarrowWindow } from '../../drawing/controls/use-narrow.ts'
 import { part } from '../../site/loading/part.tsx'
 import type { AppState, Store } from '../../store/app-state.ts'
 import { useApp, useAppStore } from '../../store/context.ts'
+import { offersText } from '../../store/editing-text.ts'
 import { loadFailure } from '../../store/load-failure.ts'
 import { isClocked } from '../../store/modes/mode.ts'
 import { resolvedRunHere } from '../../store/resolved-run.ts'
-import { showsCode } from '../../store/scenario.ts'
 
 export const TextColumn = part(() => import('./text-column.tsx').then((its) => its.TextColumn))
 
@@ -37,18 +36,6 @@ export function followTextOnDemand(store: StoreApi<Store>): void {
     stop()
     withEditing(store, ({ followerOf }) => followerOf(store))
   })
-}
-
-/** A text names a system of the library. A Sandbox in a lecture, or among a teacher's steps, is kept with those. */
-const offersText = (state: AppState): boolean =>
-  isClocked(state.mode) &&
-  !(state.authored || state.annotation || state.lecture || showsCode(state))
-
-/** Unless they ask for it, only an author at a large window has the editor. A replay has the list. */
-export function showsEditor(state: AppState): boolean {
-  const { ownScenario: own, editsText, presenting, mode } = state
-  if (!own || !offersText(state) || (isClocked(mode) && mode.isReplayed)) return false
-  return editsText ?? (!!own.id && own.text !== undefined && !presenting && !isNarrowWindow())
 }
 
 /** Students get only the resolved text. What else the author's has, such as comments, must not be projected. */

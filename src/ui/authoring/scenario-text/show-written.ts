@@ -2,6 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import { interventionName, type RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../../store/app-state.ts'
+import { showsEditor } from '../../store/editing-text.ts'
 import { updateMode } from '../../store/modes/go.ts'
 import { isClocked, withPauseOf } from '../../store/modes/mode.ts'
 import { prefersNoAnimation } from '../../store/playback/lesson-playback.ts'
@@ -10,7 +11,6 @@ import { whenReady } from '../../store/runs/when-ready.ts'
 import { withText } from '../own-scenario/scenario-text.ts'
 import { showEnd, showResolved, type Written } from '../own-scenario/showing.ts'
 import { mergeLines } from './merge-lines.ts'
-import { showsEditor } from './parts.tsx'
 
 /** The instant of the first action that the earlier inputs lack. */
 function addedNs(inputs: RunInputs | null, earlier: RunInputs): number | undefined {

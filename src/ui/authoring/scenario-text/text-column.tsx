@@ -26,7 +26,8 @@ import {
   noteOfRemark,
   outcomesOf,
 } from './line-notes.ts'
-import { canUndoEdit, type EditorHandle, TextEditor, undoEdit } from './text-editor.tsx'
+import { canUndoEdit, undoEdit } from './text-binding.ts'
+import { type EditorHandle, TextEditor } from './text-editor.tsx'
 import './text-column.css'
 
 const NO_PROBLEMS: readonly TextProblem[] = []

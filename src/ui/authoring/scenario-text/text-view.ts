@@ -3,14 +3,12 @@ import {
   acceptCompletion,
   autocompletion,
   type CompletionSource,
-  closeCompletion,
-  completionKeymap,
-  selectedCompletion,
-  selectedCompletionIndex,
+  moveCompletionSelection,
 } from '@codemirror/autocomplete'
 import { defaultKeymap } from '@codemirror/commands'
 import { EditorState, type Extension, type Transaction } from '@codemirror/state'
 import {
+  type Command,
   Decoration,
   type DecorationSet,
   EditorView,
@@ -58,18 +56,9 @@ function colouredWords({ doc }: EditorState): DecorationSet {
   return Decoration.set(marks, true)
 }
 
-/** After a whole word, Enter means a new line, unless the user has chosen a completion with the arrows. */
-function acceptUnlessTyped(view: EditorView): boolean {
-  const { state } = view
-  const { head } = state.selection.main
-  const wordsOf = (text: string): string[] => text.toLowerCase().split(/[\s=]/)
-  const last = wordsOf(state.sliceDoc(state.doc.lineAt(head).from, head)).at(-1) ?? ''
-  const offered = wordsOf(selectedCompletion(state)?.label.trim() ?? '')
-  const isBegun = !offered.includes(last) && offered.some((word) => word.startsWith(last))
-  if (isBegun || selectedCompletionIndex(state)) return acceptCompletion(view)
-  closeCompletion(view)
-  return false
-}
+/** Tab takes the first completion if the arrows have chosen none. */
+const acceptChosenOrFirst: Command = (view) =>
+  acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view))
 
 export interface TextCommands {
   readonly complete: CompletionSource
@@ -112,15 +101,11 @@ export function textState(text: string, commands: TextCommands): EditorState {
         icons: false,
         activateOnCompletion: (chosen) => 'goesOn' in chosen && chosen.goesOn === true,
         interactionDelay: 0,
-        defaultKeymap: false,
+        // Enter accepts the selected completion, and a finished line may begin one: `A set 1` would become `A set 10`.
+        selectOnOpen: false,
       }),
       undoKeys(commands),
-      keymap.of([
-        { key: 'Enter', run: acceptUnlessTyped },
-        { key: 'Tab', run: acceptCompletion },
-        ...completionKeymap.filter(({ key }) => key !== 'Enter'),
-        ...defaultKeymap,
-      ]),
+      keymap.of([{ key: 'Tab', run: acceptChosenOrFirst }, ...defaultKeymap]),
       EditorView.updateListener.of(({ state, selectionSet, docChanged, transactions }) => {
         const edit = transactions.findLast((each) => each.docChanged)
         if (edit) commands.onEdit(edit)

@@ -8,6 +8,7 @@ import { endHeldPlayback } from '../../store/action-menu.ts'
 import type { Mark, Store } from '../../store/app-state.ts'
 import { isByHandHere } from '../../store/changes/by-hand.ts'
 import { demonstrate } from '../../store/changes/demonstration.ts'
+import { pointedNs } from '../../store/editing-text.ts'
 import { lookInside } from '../../store/inside/entering.ts'
 import { viewDiagram } from '../../store/pictures/diagram-view.ts'
 import { isInSecondRunOfStep } from '../../store/pictures/selected-run.ts'
@@ -48,7 +49,7 @@ export function pick(store: StoreApi<Store>, model: LessonModel, picked: Picked)
   if (type === 'scroll')
     return record === undefined ? pan(store, picked.pan ?? 0) : showEvent(store, record)
   if (type === 'partition' && comparedRun === 1)
-    return state.intervene({ time: state.cursor.time, action: 'heal', target: entity })
+    return state.intervene({ time: pointedNs(state), action: 'heal', target: entity })
   // Of the Timeline's bars, only transactions and groups open.
   const topic = type === 'event' && model.topics.get((bar ? bar.first : record) ?? -1)?.at(-1)
   const level = picked.level ?? (topic ? model.levels?.ofTopic(topic) : undefined)

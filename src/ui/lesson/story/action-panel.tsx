@@ -1,7 +1,7 @@
 /** The panels that only an action of the user brings. They load after a lesson's first picture. */
 
 import type { ReactElement } from 'react'
-import { showsEditor, TextColumn } from '../../authoring/scenario-text/parts.tsx'
+import { TextColumn } from '../../authoring/scenario-text/parts.tsx'
 import { useIsNarrow } from '../../drawing/controls/use-narrow.ts'
 import { DemonstrationPane } from '../../experimenting/experiment/demonstration-pane.tsx'
 import { ExperimentPane, WatchPane } from '../../experimenting/experiment/experiment-pane.tsx'
@@ -9,6 +9,7 @@ import { AccountPanel } from '../../experimenting/sandbox/account-panel.tsx'
 import { OperationsPanel } from '../../experimenting/sandbox/operations-panel.tsx'
 import { ShellPanel } from '../../experimenting/sandbox/shell-panel.tsx'
 import { useApp } from '../../store/context.ts'
+import { showsEditor } from '../../store/editing-text.ts'
 import { LevelPanel } from '../../views/inside/level-panel.tsx'
 
 const PANELS = {

@@ -6,6 +6,7 @@ import { ACTION_TABLE } from '../../../simulation/trace/actions.ts'
 import { isByHand } from '../../../simulation/trace/calls.ts'
 import { type Intervention, interventionName } from '../../../simulation/trace/run-inputs.ts'
 import type { AppState, Store } from '../app-state.ts'
+import { pointedNs } from '../editing-text.ts'
 import { experimentHere } from '../modes/mode.ts'
 import { showResult } from '../playback/experiment-playback.ts'
 import { finishApproach } from '../playback/lesson-playback.ts'
@@ -32,7 +33,7 @@ export const readyTimeOf = (state: AppState): number =>
     : 0
 
 export function presentOf(state: AppState): number {
-  const { time } = (isByHandHere(state) && state.approach?.to) || state.cursor
+  const time = (isByHandHere(state) ? state.approach?.to.time : undefined) ?? pointedNs(state)
   return Math.max(Math.round(time), readyTimeOf(state))
 }
 

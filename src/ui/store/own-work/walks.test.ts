@@ -7,7 +7,9 @@ import {
   SCENARIO_ACTIONS,
   storedVersions,
   TEACHING_ACTIONS,
+  visit,
 } from '../../../testing/page/author-walk.ts'
+import { EDITOR_ACTIONS, onlyTypingChanges } from '../../../testing/page/editor-walk.ts'
 import { beginScenario, resolved } from '../../../testing/page/scenario-author.ts'
 import { emptyBrowser, teacherTab, walkAsTeacher } from '../../../testing/page/teacher-walk.ts'
 import { reword } from '../../authoring/own-scenario/keeping.ts'
@@ -15,6 +17,7 @@ import { openResolved } from '../../authoring/own-scenario/showing.ts'
 import { newChallenge } from '../../teaching/annotate/new-challenge.ts'
 import { editChallenge } from '../../teaching/annotate/stored-challenges.ts'
 import { addAllPages } from '../../teaching/lecture/adding.ts'
+import { linkOf } from '../links/link.ts'
 import { draftChallenge } from '../story/annotating.ts'
 
 beforeEach(() => emptyBrowser(vi.stubGlobal))
@@ -53,5 +56,27 @@ test.each(Object.keys(STARTS).flatMap((kind) => SEEDS.map((seed) => [kind, seed]
     const actions = kind.startsWith('scenario') ? SCENARIO_ACTIONS : TEACHING_ACTIONS
     const done = await walkAsTeacher({ seed, length: 20, tab, actions, check: nothingIsLost() })
     expect(new Set(done.map((name) => Boolean(actions[name].isEdit))).size).toBe(2)
+  },
+)
+
+test.each(spreadSeeds({ tiers: 2, full: 12 }))(
+  'in the editor’s walk with seed %i, the text differs only by what is typed',
+  async (seed) => {
+    const tab = teacherTab()
+    await STARTS['scenario with a text'](tab)
+    const earlier = linkOf(tab.state())
+    await tab.ask('A', 'Read the balance')
+    await visit(tab, earlier)
+    const checks = [onlyTypingChanges, nothingIsLost()]
+    async function check(walk, action) {
+      for (const each of checks) each(walk, action)
+      if (action) return
+      // Every walk begins with an edit of an earlier version, which becomes a copy.
+      const edit = EDITOR_ACTIONS['correct a line']
+      await edit.offer(walk)()
+      await check(walk, edit)
+      expect(Object.keys(storedVersions())).toHaveLength(2)
+    }
+    await walkAsTeacher({ seed, length: 25, tab, actions: EDITOR_ACTIONS, check })
   },
 )
