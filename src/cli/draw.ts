@@ -4,7 +4,6 @@ import { isDeepStrictEqual } from 'node:util'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { forXml } from '../base/xml-text.ts'
 import { recordRun } from '../many-runs/what-if/recorded-run.ts'
-import { runsShell } from '../scenario/document/by-hand.ts'
 import { parseText, withoutComments } from '../scenario/text/parse.ts'
 import type { ResolvedText } from '../scenario/text/resolved-text.ts'
 import { BadInput } from '../simulation/engine/assert.ts'
@@ -53,7 +52,7 @@ async function sourceInLink(address: string): Promise<Source> {
     )
   if (resolved && !isDeepStrictEqual(inputs.interventions, resolved.main.inputs.interventions))
     process.stderr.write('The link’s run differs from its text, and only the text is drawn.\n')
-  const bare = (words: string): string => withoutComments(words, runsShell(document))
+  const bare = (words: string): string => withoutComments(words)
   const hasRun = resolved && bare(text) === bare(resolved.text)
   return {
     file: new TextFile(document, text),

@@ -8,7 +8,6 @@ import type { Resolution, ResolveOptions } from '../many-runs/text/resolve.ts'
 import type { PlannedRun } from '../many-runs/text/results/outcome.ts'
 import type { TextRun } from '../many-runs/text/results/remarks.ts'
 import { setupEndNs } from '../many-runs/text/results/setup-end.ts'
-import { runsShell } from '../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import { gallery, libraryDocument } from '../scenario/registry/catalogue.ts'
 import { absencesIn } from '../scenario/text/absences.ts'
@@ -66,7 +65,7 @@ export class TextFile {
   }
 
   setupEndNs(resolved: ResolvedRun): number {
-    return setupEndNs(parseText(this.text, runsShell(this.document)), resolved)
+    return setupEndNs(parseText(this.text), resolved)
   }
 
   /** The fields of `sim run`. `inputs` begin with those of `resolved`, and may have further faults. */
@@ -74,7 +73,7 @@ export class TextFile {
     const { lineResults } = await import('../many-runs/text/results/line-results.ts')
     const memory = await this.remembered()
     const run = await memory.runOf(this.document, inputs, undefined, this.setupEndNs(resolved))
-    const { steps } = parseText(this.text, runsShell(this.document))
+    const { steps } = parseText(this.text)
     const lines = lineResults(run, run.model, resolved, steps)().map(
       ({ state, words, note }, i) => {
         const { ns = 0, missing } = resolved.lines[i] ?? {}
@@ -94,7 +93,7 @@ export class TextFile {
 
   /** Refuses a text with a line that occurs in neither run. */
   requireOccurring(resolved: ResolvedText): void {
-    const { steps } = parseText(this.text, runsShell(this.document))
+    const { steps } = parseText(this.text)
     const absences = absencesIn(steps, resolved)
     if (absences.length > 0) throw new BadInput(firstOf(absences).join(' '))
   }

@@ -1,7 +1,6 @@
 /** What the command line says of the valid lines of a scenario's text. */
 import { lineResults } from '../many-runs/text/results/line-results.ts'
 import { remarksOn, type TextRun } from '../many-runs/text/results/remarks.ts'
-import { runsShell } from '../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'
 import { parseText } from '../scenario/text/parse.ts'
 import type { ParsedText } from '../scenario/text/parsed-text.ts'
@@ -39,7 +38,7 @@ export function warningsOf(
   text: string,
   runs: readonly [TextRun, ...TextRun[]],
 ): string[] {
-  const parsed = parseText(text, runsShell(document))
+  const parsed = parseText(text)
   const all: Warning[] = [
     ...idleLines(parsed, runs),
     ...remarksOn(document, text, runs),

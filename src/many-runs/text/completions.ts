@@ -1,6 +1,6 @@
 /** What can be written at a place in a scenario's text. */
 import { bindDocument } from '../../scenario/document/binding/bind.ts'
-import { applicableParameters, runsShell } from '../../scenario/document/by-hand.ts'
+import { applicableParameters } from '../../scenario/document/by-hand.ts'
 import type { Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
 import {
   FAULT_EXAMPLES,
@@ -81,7 +81,7 @@ function assignments(document: ScenarioDocument, set: string, typed: string): Co
 }
 
 function isPlanned(system: System, line: string): boolean {
-  const [step] = parseText(line, system.terminals.length > 0).steps
+  const [step] = parseText(line).steps
   return step !== undefined && typeof planStep(system, step, false) !== 'string'
 }
 
@@ -191,7 +191,7 @@ export async function completeText(
   offset: number,
   { systems = [], memory = new TextMemory(), beforeRun }: CompleteOptions = {},
 ): Promise<Completions> {
-  const parsed = parseText(text, runsShell(document))
+  const parsed = parseText(text)
   const line = parsed.lines.findLast(({ from }) => from <= offset)
   const before = text.slice(line?.from, offset)
   const [, start = '', when, first, until, rest = ''] = TYPED.exec(before) ?? []

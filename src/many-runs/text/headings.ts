@@ -54,8 +54,8 @@ function renamedWords({ line, act }: Step, rename: Renaming): string {
   return inWords(line.text.slice(0, at)) + renameInLine(line.text.slice(at), rename)
 }
 
-export function withNames(document: ScenarioDocument, text: string, rename: Renaming): string {
-  const { lines, steps } = parseText(text, runsShell(document))
+export function withNames(text: string, rename: Renaming): string {
+  const { lines, steps } = parseText(text)
   const rows = lines.map(({ from, to }) => text.slice(from, to))
   for (const step of steps) {
     const { number, text: old } = step.line

@@ -82,7 +82,7 @@ export async function* choicesFor(
 /** It needs no run. The rare action that would be read as another has its exact form. */
 export function timedLine(system: System, action: Intervention): string {
   const isMeant = (line: string): boolean => {
-    const [step] = parseText(line, system.terminals.length > 0).steps
+    const [step] = parseText(line).steps
     const plan = step && planStep(system, step, false)
     if (typeof plan !== 'object' || plan.kind !== 'act' || plan.rejoins) return false
     return isSameAction({ ...plan.action, time: action.time }, action)

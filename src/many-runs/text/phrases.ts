@@ -14,7 +14,7 @@ function ordinal(nth: number): string {
 }
 
 function phraseIn(line: string): Phrase | undefined {
-  const { act } = parseText(line, false).steps[0] ?? {}
+  const { act } = parseText(line).steps[0] ?? {}
   return act?.kind === 'strike' ? act.message : act?.kind === 'until' ? act.event : undefined
 }
 

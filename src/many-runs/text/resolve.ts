@@ -73,7 +73,7 @@ function refuse(
 /** The main reading, and then the compared one. */
 function readingsOf(document: ScenarioDocument, text: string, options: ResolveOptions): Reading[] {
   const { memory = new TextMemory(), present, values: overrides, beforeRun } = options
-  const parsed = parseText(text, runsShell(document))
+  const parsed = parseText(text)
   const { system, set, compare } = parsed
   const must = <Value>(value: Value | string, line = set?.line): Value =>
     typeof value === 'string' ? refuse({ context: '' }, line, value) : value

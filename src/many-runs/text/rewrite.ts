@@ -46,8 +46,7 @@ interface Edit {
 }
 
 async function editedRows(task: Task, { runs, system }: Placer, edit: Edit): Promise<string[]> {
-  const isShell = runsShell(task.document)
-  const old = piecesOf(edit.text, parseText(edit.text, isShell), edit.run)
+  const old = piecesOf(edit.text, parseText(edit.text), edit.run)
   const run = task.keepsInstants ? undefined : await runs.runOf(pastOf(task.actions))
   const pieces = editedPieces(old, edit.run, task.actions, (action) =>
     run ? movesOf(action, run.model) : [{ action, ns: action.time }],
@@ -102,9 +101,7 @@ export async function rewriteText(
   })
   const hasNewValues = Object.keys(valuesBeyond(document, inputs, main.inputs)).length > 0
   const rename = renaming(namesIn(main.inputs.parameters), namesIn(inputs.parameters))
-  const valued = hasNewValues
-    ? withSetLine(document, withNames(document, text, rename), inputs)
-    : text
+  const valued = hasNewValues ? withSetLine(document, withNames(text, rename), inputs) : text
   // With new values the lines are read again, so the instants of the old actions do not matter.
   if (hasNewValues && inputs.interventions.length === main.inputs.interventions.length)
     return resolved(valued)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { FAULT_EXAMPLES } from './keywords.ts'
 import { assignmentsIn, parseText, systemIn, withoutComments } from './parse.ts'
 
-const stepOf = (line, isShell = false) => parseText(`system x\n${line}`, isShell).steps[0]
+const stepOf = (line) => parseText(`system x\n${line}`).steps[0]
 
 test('a text has headings, steps with their captions, and an instruction', () => {
   const text =
@@ -82,9 +82,7 @@ test('values may have commas and spaces between them', () => {
 
 test('comments are removed, but a quoted # stays', () => {
   const lines = ['# a', 'title T # b', 'W1 echo "1 # 2" 😀 # c', '5 ms W1 ls # d', 'drop # e', '']
-  expect(withoutComments(lines.join('\n'), true)).toBe(
-    'title T\nW1 echo "1 # 2" 😀\n5 ms W1 ls\ndrop\n',
-  )
+  expect(withoutComments(lines.join('\n'))).toBe('title T\nW1 echo "1 # 2" 😀\n5 ms W1 ls\ndrop\n')
   expect(withoutComments("system x\n5 ms A put it's # don't")).toBe("system x\n5 ms A put it's")
 })
 

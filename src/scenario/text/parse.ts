@@ -20,7 +20,6 @@ type Statement =
   | Pick<Step, 'start' | 'isSetup' | 'act'>
 
 interface Context {
-  readonly isShell: boolean
   /** The names that the text gives to machines, in lower case. */
   readonly names: readonly string[]
   readonly headings: Partial<Record<HeadingWord, Heading>>
@@ -160,9 +159,8 @@ function namesGivenIn(text: string): string[] {
 
 const joined = (before: string, words: string): string => `${before} ${words}`.trimStart()
 
-/** `isShell` says whether the system has a shell. Without a `system` line, it has. */
-export function parseText(text: string, isShell = systemIn(text) === undefined): ParsedText {
-  const context: Context = { isShell, names: namesGivenIn(text), headings: {} }
+export function parseText(text: string): ParsedText {
+  const context: Context = { names: namesGivenIn(text), headings: {} }
   const [lines, steps, problems]: [TextLine[], Step[], TextProblem[]] = [[], [], []]
   const [captions, hides]: [Heading[], Heading[]] = [[], []]
   let instruction = ''
@@ -187,8 +185,8 @@ export function parseText(text: string, isShell = systemIn(text) === undefined):
 }
 
 /** The text as students get it. It has the same steps. */
-export function withoutComments(text: string, isShell?: boolean): string {
-  return parseText(text, isShell)
+export function withoutComments(text: string): string {
+  return parseText(text)
     .lines.filter((line) => line.text || !line.comment)
     .map(({ from, to, comment }) =>
       comment ? text.slice(from, to - comment.length).trimEnd() : text.slice(from, to),

@@ -63,7 +63,7 @@ async function resolving(walk: Walk): Promise<void> {
     await act(() => undefined)
     const { text, problems } = followerOf(store).verdict.getState()
     const isRefused = text === textOf(walk) && problems.length > 0
-    return isRefused || hasRun(state().document, state().ownScenario)
+    return isRefused || hasRun(state().ownScenario)
   }
   await expect.poll(isOver, { interval: 20, timeout: 10_000 }).toBe(true)
 }
@@ -81,9 +81,9 @@ export const EDITOR_ACTIONS: Record<string, Action> = {
     type(walk, editor, walk.pick(['25', '7']))
   }),
   'press Enter with a completion open': inEditor(OPERATION, async (editor, walk) => {
-    const { document, ownScenario } = walk.tab.state()
+    const { ownScenario } = walk.tab.state()
     // A wait has no completions below a wrong line.
-    const line = hasRun(document, ownScenario) ? walk.pick(['wait 2', 'A set 1']) : 'A set 1'
+    const line = hasRun(ownScenario) ? walk.pick(['wait 2', 'A set 1']) : 'A set 1'
     type(walk, editor, `\n${line}`)
     expect(await editor.pause()).not.toEqual([])
     type(walk, editor, '\n')

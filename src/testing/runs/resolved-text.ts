@@ -3,7 +3,6 @@ import { TextMemory } from '../../many-runs/text/memory.ts'
 import { type ResolveOptions, resolveText } from '../../many-runs/text/resolve.ts'
 import { lineResults } from '../../many-runs/text/results/line-results.ts'
 import { setupEndNs } from '../../many-runs/text/results/setup-end.ts'
-import { runsShell } from '../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { parseText, systemIn } from '../../scenario/text/parse.ts'
@@ -13,7 +12,7 @@ export async function resolvedText(text: string, options: ResolveOptions = {}) {
   const document = libraryDocument(systemIn(text) ?? 'whole-system') as ScenarioDocument
   const { memory = new TextMemory() } = options
   const resolution = await resolveText(document, text, { ...options, memory })
-  const parsed = parseText(text, runsShell(document))
+  const parsed = parseText(text)
   const { steps } = parsed
   const runs = []
   for (const resolved of resolution.ok ? Object.values(resolution.resolved) : []) {

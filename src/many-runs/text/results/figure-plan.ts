@@ -8,7 +8,6 @@ import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
 import { isOfBusyWork } from '../../../analysis/timeline/detail.ts'
 import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
 import { joinWithAnd } from '../../../base/words.ts'
-import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { parseText } from '../../../scenario/text/parse.ts'
 import type { ParsedText } from '../../../scenario/text/parsed-text.ts'
@@ -191,7 +190,7 @@ export function figurePlan(
 ): FigurePlan {
   const { model, inputs, interventions = inputs.interventions } = run
   const [{ trace, cards }, { endNs }] = [model, resolved]
-  const parsed = parseText(text, runsShell(document))
+  const parsed = parseText(text)
   const added = addedTo(resolved, inputs.interventions)
   const { marks, outcomeAt } = endingOf(run, finalPicture(parsed, resolved), other)
   const messages = model.unfolded.all.filter(({ type }) => type === 'message')

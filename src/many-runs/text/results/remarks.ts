@@ -155,7 +155,7 @@ export function remarksOn(
   text: string,
   runs: readonly [TextRun, ...TextRun[]],
 ): Remark[] {
-  const parsed = parseText(text, runsShell(document))
+  const parsed = parseText(text)
   const { set, compare, steps } = parsed
   const [main] = runs
   const hasChart =

@@ -1,22 +1,14 @@
-/** Gives a scenario another text, or other words in its text. The title and the instruction always follow from the text. */
-import { runsShell } from '../../../scenario/document/by-hand.ts'
-import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { TEXT_MAX } from '../../../scenario/document/loading/plain.ts'
 import { parseText, withEscapedHashes, withoutComments } from '../../../scenario/text/parse.ts'
 import type { ResolvedText } from '../../../scenario/text/resolved-text.ts'
 import type { OwnScenario, ResolvedScenario } from '../../../sharing/links/state.ts'
-import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
 import { asVersionOf } from '../../store/own-scenario.ts'
 
 export type Words = Pick<OwnScenario, 'title' | 'instructions'>
 
-export const isTypedSession = ({ main }: ResolvedText): boolean =>
-  main.inputs.interventions.some(isFromTerminal)
-
 /** A comment or a title changes no run. */
-export const hasRun = (document: ScenarioDocument, { text = '', resolved }: OwnScenario): boolean =>
-  withoutComments(text, runsShell(document)) === resolved?.text &&
-  parseText(text, runsShell(document)).problems.length === 0
+export const hasRun = ({ text = '', resolved }: OwnScenario): boolean =>
+  withoutComments(text) === resolved?.text && parseText(text).problems.length === 0
 
 const rowsOf = (words: string): string[] => words.split('\n').flatMap((row) => row.trim() || [])
 
@@ -58,12 +50,11 @@ export function withWords(text: string, words: Partial<Words>): string {
 /** New words belong to the last run only if every other line is still that run's. Otherwise it keeps its own. */
 function afterNewWords(own: Words, resolved: ResolvedScenario, text: string): ResolvedScenario {
   const { words = { title: own.title, instructions: own.instructions }, ...runs } = resolved
-  const isShell = isTypedSession(resolved)
-  const bare = withoutComments(text, isShell)
+  const bare = withoutComments(text)
   const [now, then] = [bare, resolved.text].map((each) =>
     withWords(each, { title: '', instructions: '' }),
   )
-  const isSame = now === then && parseText(text, isShell).problems.length === 0
+  const isSame = now === then && parseText(text).problems.length === 0
   return isSame ? { ...runs, text: bare } : { ...runs, words }
 }
 
@@ -76,7 +67,7 @@ export function withText(own: OwnScenario, text: string, resolution?: ResolvedTe
   const hasNewWords = words.title !== own.title || words.instructions !== own.instructions
   const resolved = resolution
     ? {
-        text: withoutComments(text, isTypedSession(resolution)),
+        text: withoutComments(text),
         main: resolution.main,
         ...(resolution.compared && { compared: resolution.compared }),
       }

@@ -39,7 +39,7 @@ function editorTab() {
   const tab = scenarioTab()
   const { store, state, act } = tab
   const text = () => state().ownScenario.text
-  const fates = () => fatesByLine(fatesHere(state()), text(), state().mode.kind === 'shell')
+  const fates = () => fatesByLine(fatesHere(state()), text())
   return {
     ...tab,
     text,

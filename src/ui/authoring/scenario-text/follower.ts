@@ -77,7 +77,7 @@ class Follower {
       return this.stop()
     if (isNewComparison && this.writeComparison(state, own)) return
     const key = runKey(document, { ...inputs, horizonNs: 0 })
-    const isResolved = hasRun(document, own)
+    const isResolved = hasRun(own)
     if (isResolved && own.resolved) wholeTexts.set(own.resolved.main, own.text ?? '')
     if (!resolvedRunHere(state) && key !== this.unwritten) {
       // An action's faults may still be moved to their messages.

@@ -10,7 +10,6 @@ import { shortTime } from '../../../analysis/wording/numbers.ts'
 import { cached } from '../../../base/cached.ts'
 import { lineResults } from '../../../many-runs/text/results/line-results.ts'
 import { type Remark, remarksOn } from '../../../many-runs/text/results/remarks.ts'
-import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { withHorizonOf } from '../../../scenario/document/horizon.ts'
 import { parseText, withoutComments } from '../../../scenario/text/parse.ts'
@@ -106,7 +105,7 @@ export function fatesHere({
   if (!document || !resolved) return null
   const [last, key] = [known(resolved), [lessonModelOf(run), lessonModelOf(other), comparison]]
   if (last.key?.every((each, i) => each === key[i])) return last.fates ?? null
-  const { steps } = parseText(resolved.text, runsShell(document))
+  const { steps } = parseText(resolved.text)
   const { main, compared } = resolved
   const runs = [
     fatesIn(document, run, main, steps),
@@ -118,8 +117,7 @@ export function fatesHere({
       return each && model && { ...each, model }
     })
     const hasAllRuns = !compared || runs.length > 1
-    if (!first || !hasAllRuns || withoutComments(text, runsShell(document)) !== resolved.text)
-      return []
+    if (!first || !hasAllRuns || withoutComments(text) !== resolved.text) return []
     const others = compared && second ? [{ resolved: compared, run: second }] : []
     return remarksOn(document, text, [{ resolved: main, run: first }, ...others])
   }
@@ -129,12 +127,8 @@ export function fatesHere({
 }
 
 /** By their numbers, the lines of a text that are as they were resolved, each with its fate in every run. */
-export function fatesByLine(
-  { steps, runs }: Fates,
-  text: string,
-  isShell: boolean,
-): Map<number, Fate[]> {
-  const typed = parseText(text, isShell).steps
+export function fatesByLine({ steps, runs }: Fates, text: string): Map<number, Fate[]> {
+  const typed = parseText(text).steps
   const wordsOf = (all: readonly Step[]): string[] => all.map(({ line }) => line.text)
   const found = new Map<number, Fate[]>()
   let [old, now] = [0, 0]

@@ -66,10 +66,9 @@ function Reasons({ fates }: { readonly fates: readonly Fate[] }): ReactElement {
 function Verdicts(): ReactElement {
   const { verdict } = followerOf(useAppStore())
   const wasRefused = useStore(verdict, ({ problems }) => problems.length > 0)
-  const [document, own] = [useApp((s) => s.document), useApp((s) => s.ownScenario)]
+  const own = useApp((s) => s.ownScenario)
   const isCompared = useApp((s) => s.other !== null)
-  if (wasRefused && document && own && !hasRun(document, own))
-    return <p>The picture shows the last text that ran.</p>
+  if (wasRefused && own && !hasRun(own)) return <p>The picture shows the last text that ran.</p>
   return isCompared ? <InvariantList failedOnly /> : <Violations />
 }
 
@@ -128,15 +127,11 @@ function Buttons(): ReactElement {
 
 export function TextColumn(): ReactElement {
   const text = useApp((s) => s.ownScenario?.text)
-  const isShell = useApp((s) => s.mode.kind === 'shell')
   const [fates, problems] = [useApp(fatesHere), useProblems(text)]
   const [caret, setCaret] = useState(1)
   const [hasInstants, setHasInstants] = useState(false)
   const editor = useRef<EditorHandle>(null)
-  const byLine = useMemo(
-    () => fates && fatesByLine(fates, text ?? '', isShell),
-    [fates, text, isShell],
-  )
+  const byLine = useMemo(() => fates && fatesByLine(fates, text ?? ''), [fates, text])
   const remarks = useMemo(() => fates?.remarksOn(text ?? '') ?? [], [fates, text])
   const notes = useMemo(() => {
     if (!byLine) return null

@@ -6,11 +6,7 @@ import { lineResults } from '../../../many-runs/text/results/line-results.ts'
 import { parseText } from '../../../scenario/text/parse.ts'
 import { formatIntervention } from '../../../sharing/links/interventions.ts'
 import type { ResolvedScenario } from '../../../sharing/links/state.ts'
-import {
-  type Intervention,
-  isFromTerminal,
-  type RunInputs,
-} from '../../../simulation/trace/run-inputs.ts'
+import type { Intervention, RunInputs } from '../../../simulation/trace/run-inputs.ts'
 import { lessonModelOf } from '../../drawing/picture/load-model.ts'
 import type { AppState } from '../../store/app-state.ts'
 import { cursorIn } from '../../store/pictures/other-cursor.ts'
@@ -35,7 +31,7 @@ const NO_LINES: readonly ShownLine[] = []
 
 /** A line whose action the user has since moved or removed is left out. */
 const linesIn = cached(({ text, main }: ResolvedScenario) => {
-  const { steps } = parseText(text, main.inputs.interventions.some(isFromTerminal))
+  const { steps } = parseText(text)
   const written = main.inputs.interventions.map(formatIntervention)
   return cached(({ interventions }: RunInputs): readonly ShownLine[] => {
     // Another release may read other steps in the same text.

@@ -6,7 +6,6 @@ import { figurePlan } from '../../../many-runs/text/results/figure-plan.ts'
 import { setupEndNs } from '../../../many-runs/text/results/setup-end.ts'
 import { parseText } from '../../../scenario/text/parse.ts'
 import type { ResolvedScenario } from '../../../sharing/links/state.ts'
-import { isFromTerminal } from '../../../simulation/trace/run-inputs.ts'
 import type { PictureRun } from '../../drawing/picture/moment.ts'
 import { withPlan } from '../../drawing/picture/whole-figure.ts'
 import type { AppState } from '../app-state.ts'
@@ -59,7 +58,7 @@ function runsOf(state: AppState, runs: PictureRun[]): PictureRun[] {
 }
 
 const setupEndsOf = cached(({ text, main, compared = main }: ResolvedScenario): number[] => {
-  const parsed = parseText(text, main.inputs.interventions.some(isFromTerminal))
+  const parsed = parseText(text)
   return [main, compared].map((run) => setupEndNs(parsed, run))
 })
 

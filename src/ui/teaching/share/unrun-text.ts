@@ -26,17 +26,14 @@ const CORRECT = 'Correct or remove it first.'
 const absenceIn = ({ text = '', resolved }: OwnScenario): string | undefined =>
   resolved && absencesIn(parseText(text).steps, resolved)[0]
 
-const isUnrun = (document: ScenarioDocument | null, own: OwnScenario | null = null): boolean =>
-  !!document && own?.text !== undefined && (!hasRun(document, own) || !!absenceIn(own))
+const isUnrun = (own: OwnScenario | null | undefined): boolean =>
+  own?.text !== undefined && (!hasRun(own) || !!absenceIn(own))
 
-export const hasUnrunText = ({ document, ownScenario }: AppState): boolean =>
-  isUnrun(document, ownScenario)
+export const hasUnrunText = ({ ownScenario }: AppState): boolean => isUnrun(ownScenario)
 
 /** A page of the lecture that students would get. */
-const unrunPart = ({ document, lecture }: AppState): LecturePart | undefined =>
-  lecture?.lessons.find(
-    (part) => !part.isSkipped && isUnrun(document, decodedPart(part)?.ownScenario),
-  )
+const unrunPart = ({ lecture }: AppState): LecturePart | undefined =>
+  lecture?.lessons.find((part) => !part.isSkipped && isUnrun(decodedPart(part)?.ownScenario))
 
 /** Students do not get a skipped page, and an answer is handed in without its lecture. */
 export const cannotShare = (state: AppState): boolean =>
@@ -58,17 +55,14 @@ async function wrongLine(
 async function whyUnrunPart(part: LecturePart): Promise<string> {
   const { inputs, ownScenario: own } = decodedPart(part) ?? {}
   const document = await findScenario(inputs?.scenario ?? '')
-  const why =
-    document && own && hasRun(document, own)
-      ? absenceIn(own)
-      : await wrongLine(document, inputs, own)
+  const why = own && hasRun(own) ? absenceIn(own) : await wrongLine(document, inputs, own)
   return `The page “${part.title}” is not ready. ${why ?? 'Its run is older than its text.'} Skip or remove that page. You can add the scenario again once it runs as it is written.`
 }
 
 /** It names the first wrong line of the scenario on screen. */
 export async function whyUnrun(store: StoreApi<Store>): Promise<string> {
   const { document, inputs, ownScenario: own } = store.getState()
-  if (document && own && hasRun(document, own)) return `${absenceIn(own)} ${CORRECT}`
+  if (own && hasRun(own)) return `${absenceIn(own)} ${CORRECT}`
   const wrong = await wrongLine(document, inputs, own).catch((error: Error) => error)
   if (wrong instanceof Error) return `${NOT_YET} ${wrong.message}`
   if (wrong) return `${wrong} ${CORRECT} ${OLDER}`
