@@ -32,10 +32,17 @@ function randomLines(model, aboveNs, random) {
     [`isolate ${one}`, `isolate ${other}`, `heal ${pickFrom([one, other], random)}`],
     [`isolate ${one} ${other}`, `heal ${pickFrom(model.setup.hosts, random).name}`],
     [`crash ${pickFrom([one, operation.replace(/ .*/, '')], random)}`, operation],
-    [operation, `drop ${model.unfolded.all.find(({ type }) => type === 'message')?.label}`],
     [randomLine(model, aboveNs, random)],
   ]
   return random.below(2) ? pickFrom(groups, random) : groups.at(-1)
+}
+
+/** It drops one copy of a message that follows the last line, if there is any. */
+function randomDrop({ run: { model }, lines }, random) {
+  const copies = model.unfolded.all
+    .filter(({ type, at }) => type === 'message' && model.trace.time(at) >= lines.at(-1).ns)
+    .flatMap(({ label, arrivals }) => arrivals.map(({ to }) => `drop ${label} to ${to.name}`))
+  return copies.length > 0 ? [pickFrom(copies.slice(0, 10), random)] : []
 }
 
 async function randomText(id, random, memory) {
@@ -47,7 +54,8 @@ async function randomText(id, random, memory) {
     if (run) [text, last] = [longer, run]
   }
   await add(randomOperation(last.run.model, random))
-  for (let i = 0; i < 5; i++)
+  await add(...randomDrop(last, random))
+  for (let i = 0; i < 4; i++)
     await add(...randomLines(last.run.model, last.lines.at(-1)?.ns ?? 0, random))
   const { switches, byHand } = libraryDocument(id)
   const choices = switches.filter(({ kind, key }) => kind === 'choice' && key !== 'byHand')
@@ -106,9 +114,12 @@ function checkPower({ trace }, act, [first, end], context) {
   return hosts.length > 0
 }
 
-function checkDrop({ trace, cards }, act, [first], context) {
+/** A frame that is broadcast to find one process is also lost at machines that would ignore it, so only arrivals count. */
+function checkDrop({ trace, cards, unfolded }, act, [first], context) {
+  const arrivals = new Set(unfolded.all.flatMap((item) => item.arrivals.map(({ at }) => at)))
   const losses = recordsOf(trace, ['lost']).filter(
-    ({ index, because }) => because === first || trace.cause(index) === first,
+    ({ index, because }) =>
+      arrivals.has(index) && (because === first || trace.cause(index) === first),
   )
   const named = cards.find(({ name }) => name === act.message.to)?.host
   expect.soft(new Set(losses.map(({ entity }) => entity)).size, context).toBeLessThan(2)

@@ -9,7 +9,7 @@ import { assignmentsIn, hiddenIn, parseText } from '../../../scenario/text/parse
 import type { Heading, ParsedText, Step, TextLine } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import { networksOf } from '../../../simulation/trace/networks.ts'
-import { type Intervention, machinesIn } from '../../../simulation/trace/run-inputs.ts'
+import type { Intervention } from '../../../simulation/trace/run-inputs.ts'
 import { figurePlan } from './figure-plan.ts'
 import { targetOf } from './instants.ts'
 import type { PlannedRun } from './outcome.ts'
@@ -103,15 +103,19 @@ function onSetup(parsed: ParsedText, resolved: ResolvedRun): Remark[] {
   return last && plain.length > 0 ? [remark(last.line, 'includes the lines above', sentence)] : []
 }
 
-/** Whether two machines are on different sides of this isolation, and of no earlier one. */
-function separates({ run, resolved }: TextRun, isolation: Intervention): boolean {
-  const { interventions } = resolved.inputs
-  const earlier = isolatedSides(interventions.slice(0, interventions.indexOf(isolation)))
-  const side = machinesIn(isolation.target)
-  const others = run.model.setup.hosts.filter(({ name }) => !side.includes(name))
-  return side.some((one) =>
-    others.some(({ name }) => earlier.every((each) => each.includes(one) === each.includes(name))),
-  )
+/** Whether there is an isolation, and the same machines can reach each other before and after these actions of a line. */
+function keepsPartition({ run, resolved }: TextRun, made: readonly number[]): boolean {
+  const names = run.model.setup.hosts.map(({ name }) => name)
+  const [before = [], after = []] = [Math.min(...made), Math.max(...made) + 1].map((end) => {
+    const sides = isolatedSides(resolved.inputs.interventions.slice(0, end))
+    // Each machine's part of the network is known by the first machine in it.
+    return names.map((one) =>
+      names.findIndex((other) =>
+        sides.every((side) => side.includes(one) === side.includes(other)),
+      ),
+    )
+  })
+  return before.some((part) => part > 0) && `${before}` === `${after}`
 }
 
 function isMulticast({ run: { model } }: TextRun, { target }: Intervention): boolean {
@@ -124,13 +128,15 @@ function isMulticast({ run: { model } }: TextRun, { target }: Intervention): boo
 function onStep({ line, act }: Step, index: number, own: TextRun): Remark | undefined {
   const { inputs, lines } = own.resolved
   const { setup } = own.run.model
-  const action = inputs.interventions[lines[index]?.made[0] ?? -1]
+  const { made = [] } = lines[index] ?? {}
+  const action = inputs.interventions[made[0] ?? -1]
   if (!action) return undefined
-  if (action.action === 'isolate' && !separates(own, action))
+  const isPartitioning = action.action === 'isolate' || action.action === 'heal'
+  if (isPartitioning && keepsPartition(own, made))
     return remark(
       line,
       'no effect',
-      'This line has no effect, because the partition exists already.',
+      'This line has no effect, because the other isolations already separate the same machines.',
     )
   if (act.kind === 'release' && act.message.to && isMulticast(own, action))
     return remark(
