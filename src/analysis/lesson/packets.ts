@@ -241,17 +241,27 @@ function atHomeOf(
   return own.length > 0 ? own : all
 }
 
+interface Sending {
+  readonly queued: RecordIndex
+  readonly sender: EntityId
+}
+
+/** A process may migrate, so its machine is the one from which it sends next, or else the one from which it sent last. */
+const senderAfter = (all: readonly Sending[] | undefined, at: RecordIndex): EntityId | undefined =>
+  (all?.[countWhile(all, ({ queued }) => queued < at)] ?? all?.at(-1))?.sender
+
 function framePackets(run: LessonRun): Packet[] {
   const { trace, setup } = run
   const byAddress = hostsByAddress(run)
-  const byPid = new Map<number, EntityId>()
+  const byPid = new Map<number, Sending[]>()
   const frames = indexesSince(run, 'frameQueued').map((queued) => {
     const entity = trace.entity(queued)
     const [out] = ofKind(trace, entity, Kind.packetOut).map((i) => trace.read(i, 'packetOut'))
     const fields = new PacketFields(run, out?.contents)
     const envelope = envelopeOf(trace, entity)
     const sender = envelope?.sender ?? byAddress.get(fields.number('from')) ?? hostOf(trace, entity)
-    if (out !== undefined && !envelope) byPid.set(fields.number('from process'), sender)
+    if (out !== undefined && !envelope)
+      pushTo(byPid, fields.number('from process'), { queued, sender })
     return { queued, entity, out, fields, sender, envelope }
   })
   const readExchange = exchangeReader(run)
@@ -271,7 +281,8 @@ function framePackets(run: LessonRun): Packet[] {
     const all = outcomes(run, entity, envelope?.to)
       .filter(({ to }) => to === (envelope?.to ?? (local === NONE ? to : local)))
       .map((arrival) => lostWithReceiver(run, arrival) ?? arrival)
-    const to = addressee ?? byPid.get(pid) ?? hostOf(trace, sentTo(trace, exchange))
+    const to =
+      addressee ?? senderAfter(byPid.get(pid), queued) ?? hostOf(trace, sentTo(trace, exchange))
     const known =
       all.length > 0 ? all : lostWithSender(run, queued, sender, isMulticast ? NONE : to)
     const meant = to === NONE && !isMulticast ? atHomeOf(pid, known, byAddress) : known

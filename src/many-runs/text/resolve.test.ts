@@ -129,6 +129,12 @@ test.each([
   expect([words[0], words.at(-1)]).toEqual(['moves to New', more.length > 0 ? '2' : '1'])
 })
 
+test('a dropped request is lost at the machine that it names, although its program migrates later', async () => {
+  const found = await run('process-migration', 'C call', 'drop ADD to Old', 'Old migrate New')
+  const { arrivals } = found.run.model.unfolded.all.find(({ label }) => label === 'ADD')
+  expect(arrivals).toMatchObject([{ to: { name: 'Old' }, lost: 'lost' }])
+})
+
 test('waits count from the line above, and the last chooses the final picture', async () => {
   const { lines, endNs, words } = await run('lost-reply', 'A add 5', 'wait 1 ms', 'wait 1 ms')
   expect([endNs, words[0]]).toEqual([lines[0].ns + 2e6, expect.not.stringMatching(/105/)])
