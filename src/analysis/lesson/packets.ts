@@ -200,11 +200,14 @@ function envelopeOf(
   return { sender, to: receiver < 0 ? undefined : receiver, type }
 }
 
-/** How often a host has answered the exchange before a record. */
-const repliesBefore = (trace: Trace, exchange: EntityId, host: EntityId, at: RecordIndex): number =>
-  ofKind(trace, exchange, Kind.replied).filter(
-    (i) => i < at && hostOf(trace, trace.field(i, 'replied', 'replier')) === host,
-  ).length
+/** How often a server on a host has answered the exchange before a record, even across restarts. A group's members count separately. */
+function repliesBefore(trace: Trace, exchange: EntityId, host: EntityId, at: RecordIndex): number {
+  const servers = ofKind(trace, exchange, Kind.replied)
+    .flatMap((i) => (i < at ? trace.field(i, 'replied', 'replier') : []))
+    .filter((replier) => hostOf(trace, replier) === host)
+    .map((replier) => trace.localName(replier).split('#')[0])
+  return Math.max(0, ...servers.map((name) => servers.filter((each) => each === name).length))
+}
 
 type Exchange = readonly [request: PacketFields, processOn: (host: EntityId) => EntityId]
 
@@ -246,9 +249,19 @@ interface Sending {
   readonly sender: EntityId
 }
 
-/** A process may migrate, so its machine is the one from which it sends next, or else the one from which it sent last. */
-const senderAfter = (all: readonly Sending[] | undefined, at: RecordIndex): EntityId | undefined =>
-  (all?.[countWhile(all, ({ queued }) => queued < at)] ?? all?.at(-1))?.sender
+/** A process's machine is the one from which it sends next, unless it migrates there only later. Otherwise it is the one from which it sent last. */
+function machineAt(
+  trace: Trace,
+  at: RecordIndex,
+  all: readonly Sending[] = [],
+): EntityId | undefined {
+  const earlier = countWhile(all, ({ queued }) => queued < at)
+  const next = all[earlier]
+  const movesLater = indexesOf(trace, 'guestThawed').some(
+    (i) => next && at < i && i < next.queued && hostOf(trace, trace.entity(i)) === next.sender,
+  )
+  return (next && !movesLater ? next : all[earlier - 1])?.sender
+}
 
 function framePackets(run: LessonRun): Packet[] {
   const { trace, setup } = run
@@ -282,7 +295,9 @@ function framePackets(run: LessonRun): Packet[] {
       .filter(({ to }) => to === (envelope?.to ?? (local === NONE ? to : local)))
       .map((arrival) => lostWithReceiver(run, arrival) ?? arrival)
     const to =
-      addressee ?? senderAfter(byPid.get(pid), queued) ?? hostOf(trace, sentTo(trace, exchange))
+      addressee ??
+      machineAt(trace, queued, byPid.get(pid)) ??
+      hostOf(trace, sentTo(trace, exchange))
     const known =
       all.length > 0 ? all : lostWithSender(run, queued, sender, isMulticast ? NONE : to)
     const meant = to === NONE && !isMulticast ? atHomeOf(pid, known, byAddress) : known
@@ -296,6 +311,7 @@ function framePackets(run: LessonRun): Packet[] {
       type !== 'SEND' && countWhile(moves.get(exchange) ?? [], (at) => at < queued),
       // A server that executes a request again sends a new reply.
       type === 'REPLY' && repliesBefore(trace, exchange, sender, queued),
+      type === 'REPLY' && fields.number('from process'),
       type === 'SEND' ? fields.forwards : fields.number('argument'),
       envelope && fields.number('sequence'),
       // A gateway sends one broadcast or update on each of its networks.

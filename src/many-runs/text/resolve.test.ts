@@ -129,8 +129,11 @@ test.each([
   expect([words[0], words.at(-1)]).toEqual(['moves to New', more.length > 0 ? '2' : '1'])
 })
 
-test('a dropped request is lost at the machine that it names, although its program migrates later', async () => {
-  const found = await run('process-migration', 'C call', 'drop ADD to Old', 'Old migrate New')
+test.each([
+  ['C call\ndrop ADD to Old\nOld migrate New'],
+  ['Old migrate New\nwait until Old freezes the program\nC call\ndrop ADD'],
+])('a dropped request is lost where its program is before it migrates: %j', async (lines) => {
+  const found = await run('process-migration', lines)
   const { arrivals } = found.run.model.unfolded.all.find(({ label }) => label === 'ADD')
   expect(arrivals).toMatchObject([{ to: { name: 'Old' }, lost: 'lost' }])
 })
