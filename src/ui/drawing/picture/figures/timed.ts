@@ -5,7 +5,7 @@ import type { Gantt, GanttBar, SpaceTime, Tone } from '../../../../analysis/less
 import { areaOf, clipPolygon } from '../../../../analysis/wire/polygons.ts'
 import { countWhile } from '../../../../base/search.ts'
 import { rangeName } from '../alike.ts'
-import { type Box, boxAround, type Point, pathThrough } from '../sketch.ts'
+import { type Box, boxAround, centreOf, type Point, pathThrough } from '../sketch.ts'
 import { textWidth, widest } from '../text.ts'
 import { proportionalScale } from '../time-scale.ts'
 import { TONES } from '../tones.ts'
@@ -62,18 +62,20 @@ const SIDES: readonly Point[] = [
   [-1, -2],
 ]
 
+function placesNear([x, y]: Point, text: string, sides: readonly Point[]): Box[] {
+  const width = textWidth(text, 13) + 8
+  return sides.map(([dx, dy]) => boxAround([x + dx * (width / 2 + 7), y + dy * 19], width, 18))
+}
+
 function labelNear(
   { sketch }: Canvas,
-  [x, y]: Point,
+  point: Point,
   text: string,
   tone: Tone,
   matches: readonly string[],
   sides: readonly Point[],
 ): void {
-  const width = textWidth(text, 13) + 8
-  const place = sketch.firstFree(
-    sides.map(([dx, dy]) => boxAround([x + dx * (width / 2 + 7), y + dy * 19], width, 18)),
-  )
+  const place = sketch.firstFree(placesNear(point, text, sides))
   if (place && text) sketch.label(place, text, tone, matches)
 }
 
@@ -214,6 +216,38 @@ function drawCut(canvas: Canvas, left: number, right: number, y: number): void {
   labelNear(canvas, [left, y], 'cable cut', 'loss', [], SIDES)
 }
 
+const DOT = 9
+/** A dot that another would hide is larger by this, so that it shows as a ring. */
+const RING = 7
+
+const distance = ([x, y]: Point, [otherX, otherY]: Point): number =>
+  Math.hypot(x - otherX, y - otherY)
+
+/** A label stands where its own dot is the nearest, or else a line ties it to that dot. */
+function drawMarks(
+  { sketch, highlights }: Canvas,
+  marks: readonly (SpaceTime['marks'][number] & { point: Point; station: string | undefined })[],
+): void {
+  for (const [i, { point, tone }] of marks.entries()) {
+    const covering = marks.slice(i + 1).filter((each) => distance(each.point, point) < DOT / 2)
+    const size = DOT + (covering.some((each) => each.tone !== tone) ? RING : 0)
+    const paint = { fill: TONES[tone].stroke, stroke: 'surface' }
+    sketch.rect(boxAround(point, size, size), paint, Math.floor(size / 2))
+  }
+  for (const { point, label, tone, station } of marks) {
+    const others = marks.filter((each) => distance(each.point, point) >= DOT)
+    const isNearest = (place: Box): boolean =>
+      others.every(
+        (each) => distance(each.point, centreOf(place)) > distance(point, centreOf(place)),
+      )
+    const places = placesNear(point, label, SIDES.slice(2))
+    const place = sketch.firstFree(places.filter(isNearest)) ?? sketch.firstFree(places)
+    if (!place) continue
+    if (!isNearest(place)) sketch.line(point, centreOf(place), { stroke: TONES[tone].stroke })
+    sketch.label(place, label, tone, highlights.of(label, station))
+  }
+}
+
 export function drawSpaceTime(
   canvas: Canvas,
   { from, to, metres, stations, signals, marks, cuts = [] }: SpaceTime,
@@ -252,22 +286,14 @@ export function drawSpaceTime(
   for (const cut of cuts)
     drawCut(canvas, x(Math.max(from, cut.from)), x(Math.min(now, cut.to)), y(cut.metre))
   const visible = marks.filter(({ time }) => time >= from && time <= now).reverse()
-  for (const { time, metre, tone } of visible)
-    sketch.rect(boxAround([x(time), y(metre)], 9, 9), {
-      fill: TONES[tone].stroke,
-      stroke: 'surface',
-    })
-  for (const { time, metre, label, tone } of visible) {
-    const station = stations.find((each) => each.metre === metre)?.label
-    labelNear(
-      canvas,
-      [x(time), y(metre)],
-      label,
-      tone,
-      highlights.of(label, station),
-      SIDES.slice(2),
-    )
-  }
+  drawMarks(
+    canvas,
+    visible.map((mark) => ({
+      ...mark,
+      point: [x(mark.time), y(mark.metre)],
+      station: stations.find(({ metre }) => metre === mark.metre)?.label,
+    })),
+  )
   sketch.drawn.push({ type: 'space-time', from, to: now, metres, stations, signals, marks, cuts })
   for (const [label, { corners, tone }] of regions) {
     const centre = labelPoint(corners, tone === 'loss' ? [] : collisions, textWidth(label, 13))
