@@ -216,8 +216,11 @@ export function drawElasticAxis(
   })
   for (const fold of axis.folds)
     layers.from(recordAt(fold.from), () => drawFold(plot, fold, top, bottom, false))
-  for (const { time, apart } of ticks) {
-    const text = tickText(time, apart)
+  const texts = ticks.map(({ time, apart }) => tickText(time, apart))
+  for (const [i, { time }] of ticks.entries()) {
+    const text = texts[i] ?? ''
+    // Events within one microsecond have the same text.
+    if (text === texts[i - 1]) continue
     const width = textWidth(text, 13)
     const middle: Point = [Math.max(left + width / 2 - 2, x(time)), top + 10]
     if (sketch.firstFree([boxAround(middle, width + 10, 14)]))
