@@ -49,6 +49,8 @@ export interface FigurePlan {
   readonly absences: string
   /** The entries of the `hide` lines for which something is left out. */
   readonly obeyed: ReadonlySet<string>
+  /** The sentence that quotes the lines with faults so far, since no picture has a sign for each. It is empty on the page, where the text stands beside the figure. */
+  faultLinesAt(ns: number): string
   /** False for a message that is hidden or periodic. */
   draws(item: Item): boolean
   /** Undefined until there is harm, or the final picture is reached and there is something to say of it. */

@@ -69,10 +69,12 @@ const hostsIn = ({ cards }: LessonModel, words: string): EntityId[] => {
   )
 }
 
+const isFault = (action: Intervention): boolean => !isCall(action) && !isTyped(action)
+
 const faultsIn = ({ trace }: LessonModel, interventions: readonly Intervention[]): Intervention[] =>
   injectedIn(trace, interventions)
     .map(({ intervention }) => intervention)
-    .filter((each) => !isCall(each) && !isTyped(each))
+    .filter(isFault)
 
 function addedTo({ inputs }: ResolvedRun, actions: readonly Intervention[]): Intervention[] {
   const written = inputs.interventions.map(formatIntervention)
@@ -122,6 +124,20 @@ function noteOf(parts: readonly (readonly [words: string, names: readonly string
 function absencesOf({ steps }: ParsedText, { lines }: ResolvedRun): string {
   const absent = steps.flatMap(({ line }, i) => (lines[i]?.missing ? line.text : []))
   return absent.length > 0 ? `This run lacks ${quotedList(absent)}.` : ''
+}
+
+function faultLinesOf(
+  { steps }: ParsedText,
+  { lines, inputs }: ResolvedRun,
+  untilNs: number,
+): string {
+  const quoted = lines
+    .map((line, i) => ({ ...line, text: steps[i]?.line.text }))
+    .filter(({ ns, missing }) => !missing && ns <= untilNs)
+    .filter(({ made }) => made.flatMap((i) => inputs.interventions[i] ?? []).some(isFault))
+    .sort((a, b) => a.ns - b.ns)
+    .map(({ text }) => `“${text}”`)
+  return quoted.length > 0 ? `Faults and repairs: ${quoted.join(', ')}.` : ''
 }
 
 /** The last message to reach a machine before harm is done there. A periodic one counts only if the harm is done as it arrives. */
@@ -224,10 +240,12 @@ export function figurePlan(
   const drawn = new Set(inView.filter(draws).map(nameOf))
   const periodic = inView.filter((each) => isPeriodic(each) && !hiddenAs(each)).map(nameOf)
   const hiddenLabels = inView.flatMap((each) => hiddenAs(each) ?? [])
+  const routine = inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])
+  const unlessDrawn = (name: string): string => (drawn.has(name) ? `some ${name}` : name)
   const note = noteOf([
     ['', omittedSetup(parsed, resolved, fromNs)],
-    ['', hiddenLabels],
-    ['', inView.flatMap((each) => (!hiddenAs(each) && routineKindOf(each)) || [])],
+    ['', hiddenLabels.map(unlessDrawn)],
+    ['', routine.map(unlessDrawn)],
     ['', busyOmissions(model, inView)],
     ['', undrawnKinds(model, fromNs, endNs, drawn)],
     [periodic.some((name) => drawn.has(name)) ? 'other periodic' : 'periodic', periodic],
@@ -235,7 +253,8 @@ export function figurePlan(
   ])
   const obeyed = new Set([...hiddenLabels, ...hiding.entriesOf(omitted)])
   const heading = headingOf(document, parsed, run, other)
-  const words = { heading, note, absences: absencesOf(parsed, resolved) }
+  const faultLinesAt = (ns: number): string => (isSaved ? faultLinesOf(parsed, resolved, ns) : '')
+  const words = { heading, note, faultLinesAt, absences: absencesOf(parsed, resolved) }
   const faulty = { struck, late: lateCopies(model, kept, faults), marks }
   const range = { fromNs, endNs, hasSetup: parsed.steps.some(({ isSetup }) => isSetup) }
   return { ...range, ...faulty, ...words, omittedHosts: hostsOf(omitted), obeyed, draws, outcomeAt }

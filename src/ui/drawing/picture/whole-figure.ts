@@ -56,7 +56,7 @@ const WHOLE_FIGURE: WholeFigure = {
     if (!plan) return undefined
     // A system's own figure, such as a ring, chooses what it draws, so the plan's omissions are not its own.
     const omissions = figures?.includes('sequence') === false ? '' : plan.note
-    const note = `${plan.absences} ${omissions}`
+    const note = [plan.faultLinesAt(time), plan.absences, omissions].filter(Boolean).join(' ')
     const scale = isDiagram ? `Not to scale.${keyOf(plan)(model)}` : ''
     return drawEnding(width, { ...plan, note }, { time, ordinal: -1 }, scale)
   },
