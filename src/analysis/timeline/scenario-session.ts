@@ -8,6 +8,7 @@ import { withDiscards } from '../lesson/discards.ts'
 import type { FigurePlan } from '../lesson/figure-plan.ts'
 import { withLateLabels } from '../lesson/late-copies.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
+import { withNamedReceiver } from '../lesson/named-receivers.ts'
 import { withFields } from '../lesson/session-values.ts'
 import { byRecord, Intervals } from '../lesson/sorted.ts'
 import { among } from '../lesson/subject.ts'
@@ -110,9 +111,9 @@ function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): Less
     tone: 'loss' as const,
   }))
   const chosen = ({ all }: Intervals<Item>): Intervals<Item> => {
-    const items = among(all.filter(isDrawn), isShown).map((item) =>
-      withLateLabels(model.trace, plan, withDiscards(model.trace, withoutGateway(model, item))),
-    )
+    const items = among(all.filter(isDrawn), isShown)
+      .map((item) => withDiscards(model.trace, withoutGateway(model, item)))
+      .map((item) => withLateLabels(model.trace, plan, withNamedReceiver(model, plan, item)))
     const marks = [...firstValues(model, items, first), ...valueMarks(model, harms)]
     const told = withoutToldCommands(model, withoutHiddenCommits(model, items))
     const every = [...marks.filter(({ node }) => isShown(node)), ...told].sort(byRecord)

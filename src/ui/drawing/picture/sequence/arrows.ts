@@ -90,18 +90,19 @@ export function endOf(
 ): number {
   const fate = fateOf(moment.model, item, arrival)
   const own = grid.laneOf(item.node)
+  // A scenario's figure ends at its last event. A message that reached the lane there would look delivered.
+  const staysUnderWay = moment.show.plan && arrival.at === NONE
   const beyond =
-    fate === 'cut off'
-      ? laneBeyondPartition(moment, grid, item, arrival.to, arrival.at)
+    fate === 'cut off' || staysUnderWay
+      ? laneBeyondPartition(moment, grid, item, arrival.to, staysUnderWay ? item.at : arrival.at)
       : fate === 'lost' && (arrival.isLostAtSender || isCutShort(moment.model.trace, item))
         ? own + Math.sign(grid.laneOf(arrival.to) - own)
         : undefined
   const lane = beyond ?? grid.laneOf(arrival.to)
   const [y, side] = [grid.y(2 * lane), Math.sign(own - lane)]
   const half = Math.abs(y - grid.y(2 * lane + side))
-  // A scenario's figure ends at its last event. A message that reached the lane there would look delivered.
-  const staysUnderWay = moment.show.plan && arrival.at === NONE
-  if (!fate) return staysUnderWay ? y + side * Math.min(UNDER_WAY_OFFSET, half) : y
+  if (!fate && beyond === undefined)
+    return staysUnderWay ? y + side * Math.min(UNDER_WAY_OFFSET, half) : y
   const short =
     beyond !== undefined ? half + Math.min(11, half / 4) : fate === 'refused' ? 8 : 0.4 * half
   return y + side * short

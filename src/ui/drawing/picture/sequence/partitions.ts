@@ -19,12 +19,13 @@ function clearOfDeliveries(
   [left, right]: Stretch,
 ): Stretch {
   for (const { item, x, endXs } of slots)
-    for (const [i, { to, lost }] of item.arrivals.entries()) {
+    for (const [i, arrival] of item.arrivals.entries()) {
+      if (arrival.lost) continue
       const line: Line = [
         [x, laneY(grid, item.node)],
-        [endXs[i] ?? x, laneY(grid, to)],
+        [endXs[i] ?? x, grid.endOf(item, arrival)],
       ]
-      if (lost || !crosses(line, y)) continue
+      if (!crosses(line, y)) continue
       const [crossing] = pointAt(line, y)
       // In a sandbox, an arrow in flight may never get there.
       if (crossing > playhead) continue

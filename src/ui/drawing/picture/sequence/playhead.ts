@@ -19,9 +19,8 @@ function xAfter({ x, reach }: Tick, { slots }: Layout, prefix: number): number {
   return Math.min(Math.max(x, reach + CLEARANCE), x + HEAD_START * (Math.min(...ends) - x))
 }
 
-/** Whether a multicast's copy that a fault keeps back never arrives in the diagram. Its label has room before the end of its arrow. */
-const hasKeptMessage = ({ slots }: Layout): boolean =>
-  slots.some(({ item }) => item.arrivals.some(({ at, label }) => label && at === NONE))
+const hasMessageUnderWay = ({ slots }: Layout): boolean =>
+  slots.some(({ item }) => item.arrivals.some(({ at }) => at === NONE))
 
 export function playheadOf({ prefix, time, show }: Moment, layout: Layout): number {
   const { ticks, width, grid, axis } = layout
@@ -34,9 +33,9 @@ export function playheadOf({ prefix, time, show }: Moment, layout: Layout): numb
     return wait.x + clamp((time - since) / (wait.endTime - since), 0, 1) * wait.width
   }
   if (last?.isClosing && !next) return last.x + SHORTEST_BAR
-  // A scenario's final picture draws all of that arrow, or it would not say that the message is held.
+  // A scenario's final picture draws all of such an arrow. A part would seem to be for the lane that it approaches.
   const isWhole =
-    show.plan && time >= show.plan.endNs && next?.at === NONE && hasKeptMessage(layout)
+    show.plan && time >= show.plan.endNs && next?.at === NONE && hasMessageUnderWay(layout)
   if (!last || !next || isWhole) return grid.left + (last ? width : 0) + CLEARANCE
   const [from, to] = [grid.timeOf(last.at), grid.timeOf(next.at)]
   const share = to > from ? clamp((time - from) / (to - from), 0, 1) : 0

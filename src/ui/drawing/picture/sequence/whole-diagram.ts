@@ -4,9 +4,11 @@ import { fateOf } from '../../../../analysis/lesson/cable.ts'
 import { withDiscards } from '../../../../analysis/lesson/discards.ts'
 import { failedOperations } from '../../../../analysis/lesson/failed-operations.ts'
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
+import { finalHeals } from '../../../../analysis/lesson/final-heals.ts'
 import { forcedTimeouts } from '../../../../analysis/lesson/forced-timeouts.ts'
 import { withLateLabels } from '../../../../analysis/lesson/late-copies.ts'
 import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
+import { withNamedReceiver } from '../../../../analysis/lesson/named-receivers.ts'
 import { byRecord, Intervals } from '../../../../analysis/lesson/sorted.ts'
 import { among } from '../../../../analysis/lesson/subject.ts'
 import { isUsed } from '../../../../analysis/sandbox/drawn-model.ts'
@@ -60,15 +62,16 @@ const drawnModel = cached((plan: FigurePlan) =>
         ? [{ type: 'mark', at, end: at, node, label, tone: 'loss', entity: host, arrivals: [] }]
         : []
     })
-    const all = [
-      ...itemsInView(model, plan).map((item) =>
-        withLateLabels(model.trace, plan, withDiscards(model.trace, item)),
-      ),
+    const events = [
+      ...itemsInView(model, plan)
+        .map((item) => withNamedReceiver(model, plan, withDiscards(model.trace, item)))
+        .map((item) => withLateLabels(model.trace, plan, item)),
       ...[...forcedTimeouts(model), ...failedOperations(model)].filter(
         ({ at }) => model.trace.time(at) >= plan.fromNs,
       ),
       ...marks,
     ].sort(byRecord)
+    const all = [...events, ...finalHeals(model, events, plan.endNs)].sort(byRecord)
     const unfolded = new Intervals(among(all, ({ host }) => !plan.omittedHosts.includes(host)))
     const kept = { ...model, unfolded, items: unfolded, hidden: { lanes: [], items: false } }
     const lanes = model.lanes.filter(

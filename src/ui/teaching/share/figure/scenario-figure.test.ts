@@ -131,3 +131,83 @@ W2 rm café`)
     expect(words).toContain(label)
   expect(words).not.toContain('caf?')
 })
+
+const ISOLATED_CLIENT = 'system raft-log\nsetup C1 write 1\nisolate S1 C1\nwait 800 ms\nC1 read'
+
+test('a message that is on its way to a partition names its receiver, and ends before the partition', async () => {
+  const { sketch, slots } = await chartOf(ISOLATED_CLIENT)
+  const { item, rays } = slots.findLast(({ item }) => item.type === 'message')
+  expect(item.label).toBe('read x (to S2)')
+  const [passed, receiver] = ['S1', 'S2'].map(
+    (name) => sketch.lanes.find((lane) => lane.name === name).y,
+  )
+  expect(rays[0].tip[1]).toBeGreaterThan(passed)
+  expect(rays[0].tip[1]).toBeLessThan((passed + receiver) / 2)
+})
+
+test('a message that is cut off names its receiver if several machines lie beyond', async () => {
+  const { words } = await chartOf(
+    'system mutual-exclusion\nset algorithm=central\nP1 request\nisolate P3\nP3 request\nwait 20 ms',
+  )
+  expect(words).toContain('REQUEST (to S)')
+})
+
+test('a heal that no event follows is marked after the end of its partition', async () => {
+  const { sketch, slots } = await chartOf(
+    'system leader-election\nset processes=4\nisolate P4\nP2 elect\nheal',
+  )
+  const { item, x } = slots.at(-1)
+  expect([item.node.name, item.label]).toEqual(['P4', 'reconnected'])
+  const line = sketch.shapes.find(({ stroke, dashed }) => stroke === 'loss' && dashed)
+  expect(cornersOf(line.d)[0].at(-1)[0]).toBeLessThanOrEqual(x)
+})
+
+test('the footnote quotes the faults for which a figure has no sign', async () => {
+  const { sketches } = await savedFigure(
+    'system lamport-clocks\nP1 send P2\ncrash P2\nrestart P2\nP2 send P1',
+  )
+  expect(sketches.at(-1).shapes.at(-1).text).toBe('Faults and repairs: “crash P2”, “restart P2”.')
+})
+
+test('the first replies of two members on one machine are no retransmissions', async () => {
+  const { slots } = await chartOf('system nobody-holds-the-list\nB add\nA multicast')
+  const replies = slots.filter(({ item }) => item.label === 'REPLY' && item.node.name === 'B')
+  expect(replies.map(({ item }) => item.dashed)).toEqual([false, false])
+})
+
+test('a crash on a cable has a visible dot, and its label is nearest to that', async () => {
+  const { sketch, texts } = await chartOf(
+    'system ethernet-collision\nS1 send S2 1000\ncrash S2\nS1 send S2 64',
+  )
+  const [loss, crash, receipt] = sketch.shapes
+    .filter(({ type, stroke }) => type === 'rect' && stroke === 'surface')
+    .map(({ box }) => box)
+  expect(crash.width).toBeGreaterThan(receipt.width + 4)
+  const [x] = centreOf(texts.find(({ text }) => text === 'crash').box)
+  expect(Math.abs(x - centreOf(crash)[0])).toBeLessThan(Math.abs(x - centreOf(loss)[0]))
+})
+
+test('no two ticks have the same text', async () => {
+  const { texts } = await chartOf(`system whole-system
+setup W1 echo 100 > savings
+isolate F3
+W1 echo 90 > savings
+heal
+crash F1
+W2 cat savings`)
+  const ticks = texts.map(({ text }) => text).filter((text) => /^[\d.]+\sm?s$/.test(text))
+  expect(ticks.length).toBeGreaterThan(5)
+  expect(ticks).toEqual([...new Set(ticks)])
+})
+
+test('the footnote omits only some of a kind that is drawn', async () => {
+  const { sketches } = await savedFigure(
+    'system whole-system\nW1 hostname @ P1\ncrash P2\nW2 hostname @ P2',
+  )
+  expect(
+    sketches
+      .at(-1)
+      .shapes.map(({ text }) => text)
+      .join(' '),
+  ).toContain('some WHO RUNS')
+})
