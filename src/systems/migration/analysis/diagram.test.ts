@@ -60,3 +60,13 @@ test.each(['copied', 'left'])('pre-copy ends at the freeze if the rest is %s', a
   const { phases } = await loadLessonModel(run)
   expect(phases.filter(({ text }) => text === 'Frozen')).toMatchObject([{ at: frozen.index }])
 })
+
+test('the band “Frozen” outlasts the crash of the destination', async () => {
+  const run = trial(libraryDocument('process-migration'), {
+    parameters: { addressSpaceKB: 256 },
+    interventions: [parseFault('1.79s:crash:New')],
+  })
+  const [thawed] = recordsOf(run.trace, ['guestThawed'])
+  const { phases } = await loadLessonModel(run)
+  expect(phases[phases.findIndex(({ text }) => text === 'Frozen') + 1].at).toBe(thawed.index)
+})

@@ -180,18 +180,21 @@ function describeCopying(lesson: Lesson): void {
     lesson.row(record, record.host, 'To copy', [`${record.after} KB`])
   for (const record of lesson.records('migrationEnded'))
     if (record.outcome !== 'moved') lesson.row(record, record.host, 'To copy', ['abandoned'])
-  const movers = hostsOf(lesson, 'mover', 'forwarder')
+  // The source goes on copying, or keeps the program frozen, until it notices that the destination has crashed.
+  let source: string | undefined
   for (const record of lesson.records(
     'roundBegun',
     'guestFrozen',
     'guestThawed',
     'migrationEnded',
     'crash',
-  ))
+  )) {
+    if (record.type === 'guestFrozen' || record.type === 'roundBegun') source = record.host
     if (record.type === 'guestFrozen') lesson.phase(record, 'Frozen')
     else if (record.type === 'roundBegun') {
       if (record.round > 0) lesson.phase(record, `Pre-copy round ${record.round}`)
-    } else if (record.type !== 'crash' || movers.includes(record.host)) lesson.phase(record, '')
+    } else if (record.type === 'guestThawed' || record.host === source) lesson.phase(record, '')
+  }
   for (const record of lesson.records('change:pagesWritten'))
     lesson.row(record, record.host, 'Dirty', [`${record.after} KB`])
 }
