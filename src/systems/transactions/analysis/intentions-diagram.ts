@@ -262,6 +262,10 @@ export function describeLesson(lesson: Lesson): void {
   markUnfinishedWrites(lesson)
   for (const crash of lesson.records('crash'))
     if (!clients.includes(crash.host)) lesson.phase(crash, '')
+  // A server that sets the flag first writes nothing until the commit.
+  const defersList = Object.values(lesson.setup.programs ?? {}).some(
+    ({ args }) => args.flag === 'before-list',
+  )
   const restarted = new Set<string>()
   for (const record of lesson.records(
     'reboot',
@@ -278,7 +282,7 @@ export function describeLesson(lesson: Lesson): void {
     if (type === 'reboot') restarted.add(host)
     else if (type === 'transactionOpen') {
       if (!record.isRedo) restarted.delete(host)
-      lesson.phase(record, record.isRedo ? 'Recovery' : 'Write the list')
+      lesson.phase(record, record.isRedo ? 'Recovery' : defersList ? '' : 'Write the list')
     } else if (type === 'intended') lesson.mark(record, host, `log entry ${record.entry}`)
     else if (type === 'flagSet') {
       lesson.phase(record, 'Commit and apply')

@@ -81,3 +81,8 @@ test('a flag that is set just before a crash begins the commit, and the crash en
     '',
   ])
 })
+
+test('a server that sets the flag first is not said to write the list before that', async () => {
+  const { model } = await sandboxRun(intentionsList, [`1.2s:${TRANSFER}`], { flag: 'before' })
+  expect(model.phases.map(({ text }) => text).filter(Boolean)).toEqual(['Commit and apply'])
+})
