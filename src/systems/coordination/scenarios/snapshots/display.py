@@ -148,7 +148,11 @@ def diagram(shown, has_cut=True, marks_crossings=True):
             ):
                 label, arrow["tone"] = f"${m['fields']['amount']} not recorded", "loss"
             named = end if how == "in transit" and MARKERS != "none" else start
-            events[named]["label"] = label
+            # A user's transfers may cross, or end side by side, so each label names its own way.
+            if BY_HAND and sum(each["name"] == "transfer" for each in shown) > 1:
+                arrow["label"] = f"{m['sender']}→{m['receiver']} {label}"
+            else:
+                events[named]["label"] = label
             for event in [start, end] if end else [start]:
                 events[event]["tone"] = arrow["tone"]
         arrows.append(arrow)

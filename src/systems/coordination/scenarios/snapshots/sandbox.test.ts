@@ -44,8 +44,8 @@ test('after many actions, the figure has the latest snapshot and few transfers',
     `${20 * i}ms:call:B${1 + (i % 3)}:transfer B${1 + ((i + 1) % 3)} 10`,
     snapshotAt(20 * i),
   ])
-  const { events, messages } = (await playSandbox(document, actions.flat())).figure('progress')
-  expect(events.filter(({ label }) => label?.startsWith('$10'))).toHaveLength(4)
+  const { messages } = (await playSandbox(document, actions.flat())).figure('progress')
+  expect(messages.filter(({ label }) => label?.includes('$10'))).toHaveLength(4)
   expect(messages.length).toBeLessThanOrEqual(10)
 })
 
@@ -64,4 +64,17 @@ test('the row names the bank that waits, and a crashed bank shows its saved part
   const { operations, stageAt } = await sandboxRun(document, actions)
   expect(operations(19)).toEqual(['snapshot: waits at B3 for a marker from B2'])
   expect(stageAt(51, 'B3')).toContain('balance $100 (no. 1)')
+})
+
+test('of several transfers, each has its amount on its own arrow', async () => {
+  const { figure } = await playSandbox(document, [
+    '0ms:call:B2:transfer B1 30',
+    '0ms:call:B3:transfer B1 20',
+    snapshotAt(0),
+  ])
+  const labels = figure('progress').messages.map(({ label }) => label)
+  expect(labels.filter((label) => label?.includes('$'))).toEqual([
+    'B2→B1 $30 in transit',
+    'B3→B1 $20 in transit',
+  ])
 })
