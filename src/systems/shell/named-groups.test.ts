@@ -155,7 +155,7 @@ test('a missed multicast shows on the stage, in the caption and in the result', 
   const { operations, decisions } = model.work()
   expect(operations.map(({ words, harm }) => [words, harm])).toEqual([
     ['3 joined', undefined],
-    ['1 reply', undefined],
+    ['1 reply taken', undefined],
     ['2 replies', 'P3 missed it'],
   ])
   expect(decisions.filter(({ act }) => act === 'misses “22”')).toHaveLength(1)

@@ -75,13 +75,19 @@ export function effectOnGroup(trace: Trace, command: number): string | undefined
   return reached.length > 0 ? `still reaches ${machines(reached)}` : `reaches no member of ${group}`
 }
 
+/** A sender may take fewer replies than arrive. */
+function takenBy({ begun, receipts, late }: GroupCall, answers: number): string {
+  const isPart = begun.action === 'send' && answers > 0 && receipts.size - late.length > answers
+  return answersOf(begun, answers) + (isPart ? ' taken' : '')
+}
+
 /** Adds to a line's fate what its commands `group` have learned, and whom they have missed. */
 function withGroupResult(run: LessonRun, fate: Operation): Operation {
   const { trace } = run
   const calls = groupCallsOfCommand(trace, trace.field(fate.start, 'commandBegun', 'command'))
   const last = calls.at(-1)
   if (!last?.ended || fate.state === 'waiting') return fate
-  const answers = answersOf(last.begun, last.ended.answers)
+  const answers = takenBy(last, last.ended.answers)
   const { untimedWords: _, ...reworded } = fate
   if (fate.state !== 'done') return answers === 'no reply' ? { ...reworded, words: answers } : fate
   const partial = calls.find(({ missed }) => missed.length > 0)
