@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
 import { run } from './run.ts'
 
 /** The calls are a millisecond apart, so that they queue. */
@@ -41,4 +44,24 @@ test('the subject is a place in the printed list', async () => {
     'R:read',
   ])
   expect(explanation.title).toContain(operations[explanation.subject].result)
+})
+
+test('a text is explained with its figure’s numbers, and a fault with the one copy that it strikes', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'explain-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const file = join(folder, 'text.txt')
+  const lines = [
+    'setup W1 echo old > a',
+    'W1 echo new > a',
+    'duplicate PREPARE',
+    'drop COMMIT to F2',
+    'wait 1 ms',
+    'crash W1',
+    'W2 cat a',
+  ]
+  writeFileSync(file, ['system whole-system', ...lines].join('\n'))
+  const { explanation } = JSON.parse((await run(['--file', file, '--explain'])).text)
+  const told = explanation.steps.map(({ text }) => text).join('\n')
+  expect(told).toContain('PREPARE from W1 to F1 is duplicated.')
+  expect(told).toContain('F2 commits T1,')
 })

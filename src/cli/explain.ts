@@ -169,12 +169,13 @@ function inOrderOfCalls(run: ExplainedRun): TimedOperation[] {
   return operations
 }
 
-/** The fields that `--explain` adds. */
+/** The fields that `--explain` adds. Transactions are numbered from the end of a text's setup, as in its figure. */
 export async function explainedFields(
   document: ScenarioDocument,
   inputs: RunInputs,
+  setupEndNs = 0,
 ): Promise<{ explanation: PrintedExplanation | null; operations: PrintedOperation[] }> {
-  const run = await recordRun(document, inputs)
+  const run = await recordRun(document, inputs, undefined, undefined, { setupEndNs })
   const explanation = toPrintedExplanation(await explainRun(document, run))
   const operations = inOrderOfCalls(run)
   const subject = operations.findIndex(({ index }) => index === explanation?.subject)

@@ -100,7 +100,7 @@ export async function run(argv: readonly string[]): Promise<Printed> {
     terminals: terminals(),
     challenge:
       challenge && setup && challengeReport(document, challenge, { inputs, setup, summary, trace }),
-    ...(explain && (await explained(document, inputs))),
+    ...(explain && (await explained(selection))),
     ...(await textFields(selection)),
     ...makefile,
     notes: [...(makefile?.notes ?? []), ...notes()],
@@ -187,8 +187,10 @@ function requireDistinct(files: readonly (string | undefined)[]): void {
 }
 
 /** Loaded on demand, because it needs the systems' descriptions. */
-const explained = async (document: ScenarioDocument, inputs: RunInputs): Promise<object> =>
-  (await import('./explain.ts')).explainedFields(document, inputs)
+async function explained({ document, inputs, text }: Selection): Promise<object> {
+  const { explainedFields } = await import('./explain.ts')
+  return explainedFields(document, inputs, text?.file.setupEndNs(text.resolved.main))
+}
 
 function statusOf({ error, violations, limits }: RunSummary): Printed['status'] {
   if (error) return 2

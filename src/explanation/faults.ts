@@ -55,18 +55,24 @@ export function addedTo(baseline: WithInputs | null | undefined, run: WithInputs
 
 type Effect = Pick<Fault, 'at' | 'label' | 'drawn' | 'node' | 'item'>
 
+/** The arrow, and those of its arrivals that belong to the struck frame. One arrow may summarise several frames. */
 function struckMessage(
-  { trace, unfolded }: LessonModel,
+  model: LessonModel,
   what: Intervention,
   record: RecordIndex,
-): Item | undefined {
+): [Item, Item['arrivals']] | undefined {
+  const { trace, unfolded } = model
   const struck = indexesOf(trace, 'lost').find((each) => trace.because(each) === record)
   const frame = struck === undefined ? targetEntity(trace, what) : trace.entity(struck)
   if (frame === NONE) return undefined
-  return unfolded.all.find(
+  const item = unfolded.all.find(
     ({ type, entity }) =>
       type === 'message' && entity !== NONE && trace.within(entity, EntityType.frame) === frame,
   )
+  if (!item) return undefined
+  const packet = model.packets().find(({ entity, isMulticast }) => entity === frame && !isMulticast)
+  const own = item.arrivals.filter(({ at }) => packet?.arrivals.some((each) => each.at === at))
+  return [item, own.length > 0 ? own : item.arrivals]
 }
 
 function onMessage(model: LessonModel, what: Intervention, record: RecordIndex): Effect | null {
@@ -77,10 +83,10 @@ function onMessage(model: LessonModel, what: Intervention, record: RecordIndex):
     delay: `is delayed by ${length((what.amount ?? 1000) * NS_PER_US)}`,
     hold: `is held back ${holdWords(what.amount)}`,
   }[what.action as string]
-  const item = fate && struckMessage(model, what, record)
+  const [item, arrivals = []] = (fate && struckMessage(model, what, record)) || []
   if (!item) return null
   const receiver = what.target.split('@')[1]
-  const struck = item.arrivals.filter(
+  const struck = arrivals.filter(
     ({ to }) => receiver === undefined || model.trace.nameOf(to.host) === receiver,
   )
   const own = struck.filter((arrival) => fateOf(model, item, arrival) !== 'cut off')
