@@ -149,7 +149,7 @@ test.each([
 })
 
 test.each([
-  ['process-migration\nOld migrate New', 'crash Old', '99 ms crash Old', /violates/],
+  ['process-migration\nOld migrate New', 'crash Old', '99 ms crash Old', /the only usable copy/],
   ['whole-system', '500 ms W1 ls # old', '500 ms W1 pwd', /pwd/],
 ])('in %j, a link with “%s” is drawn with its stored run', async (system, line, former, words) => {
   const [text, ran] = [line, former].map((last) => `system ${system}\n${last}`)

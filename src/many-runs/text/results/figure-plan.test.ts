@@ -121,7 +121,9 @@ test.each([
 
 test('a cure that violates something else says both', async () => {
   const [, { outcome }] = await planned(textOf('split-brain'))
-  expect(outcome.text).toMatch(/view change”\. “The clients' history is linearizable” holds\.$/)
+  expect(outcome.text).toMatch(
+    /view change”\. “The clients' history is linearizable” is not violated\.$/,
+  )
 })
 
 test('a stale open is no read, and the footnote admits that its copy is drawn', async () => {

@@ -1,5 +1,6 @@
 /** Marks wrong results and the first violation, each where and when its own event happens. */
 
+import type { InvariantStatus } from '../../../analysis/invariants.ts'
 import type { HarmMark } from '../../../analysis/lesson/figure-plan.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { crossed } from '../../../analysis/wording/crossed.ts'
@@ -42,14 +43,16 @@ function markAt(model: LessonModel, at: RecordIndex, label: string): HarmMark[] 
 }
 
 /**
- * `violation` is NONE if there is none. An event has one mark, and a result says more than the word “violation”.
+ * An event has one mark, and a result says more than the word “violation”.
  * An operation may end at a machine that does nothing wrong, such as a multicast's last receiver, and then has no mark.
  */
 export function marksOf(
   model: LessonModel,
   harms: readonly Result[],
-  violation: RecordIndex,
+  failure: InvariantStatus | undefined,
 ): HarmMark[] {
+  const violation = failure?.record ?? NONE
+  const word = failure?.state === 'assumption failed' ? 'assumption fails' : 'violation'
   const ofResults = harms.flatMap(({ operation, words }) => {
     const end = operation?.end ?? NONE
     const isOwn = hostAt(model, end) === operation?.host || isSameEvent(model, end, violation)
@@ -57,5 +60,5 @@ export function marksOf(
   })
   return ofResults.some(({ at }) => isSameEvent(model, at, violation))
     ? ofResults
-    : [...markAt(model, violation, crossed('violation')), ...ofResults]
+    : [...markAt(model, violation, crossed(word)), ...ofResults]
 }

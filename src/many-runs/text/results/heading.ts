@@ -33,16 +33,20 @@ export function headingOf(
   )
   const describe = ({ key, default: usual }: Parameter): string =>
     describeValues(document, { [key]: run.inputs.parameters[key] ?? usual })
-  const isVariant = (each: Parameter): boolean =>
-    keysIn(set).includes(each.key.toLowerCase()) && !/\d/.test(describe(each))
+  const isVariant = (each: Parameter): boolean => used.includes(each) && !/\d/.test(describe(each))
+  const isSet = ({ key }: Parameter): boolean => keysIn(set).includes(key.toLowerCase())
   const hasSeed = keysIn(compare).includes('seed')
   if (other && eventsOf(run) && eventsOf(run) === eventsOf(other)) {
-    const labels = document.switches.filter(isCompared).map(({ label }) => label)
+    // A variant keeps its name, because a system may draw the same events differently for it.
+    const idle = document.switches.filter((each) => isCompared(each) && !isVariant(each))
+    const labels = [...idle.map(({ label }) => label), ...(hasSeed ? ['Seed'] : [])]
     return [
-      ...used.filter((each) => isVariant(each) && !isCompared(each)).map(describe),
-      `${joinWithAnd([...labels, ...(hasSeed ? ['Seed'] : [])])}: no effect on these events`,
+      ...used.filter((each) => isVariant(each) && (isSet(each) || isCompared(each))).map(describe),
+      ...(labels.length > 0 ? [`${joinWithAnd(labels)}: no effect on these events`] : []),
     ].join(' · ')
   }
-  const values = used.filter((each) => isCompared(each) || isVariant(each)).map(describe)
+  const values = used
+    .filter((each) => isCompared(each) || (isSet(each) && isVariant(each)))
+    .map(describe)
   return [...values, ...(hasSeed ? [`Seed: ${run.inputs.seed}`] : [])].join(' · ')
 }

@@ -1,6 +1,6 @@
 /** Chooses what stands under a scenario's picture. It says nothing rather than something that may no longer be so. */
 
-import { hasFailed, invariantsAt, isNotJudged } from '../../../analysis/invariants.ts'
+import { invariantsAt } from '../../../analysis/invariants.ts'
 import type { HarmMark, Outcome } from '../../../analysis/lesson/figure-plan.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
@@ -10,7 +10,7 @@ import { knownAt } from '../../../analysis/sandbox/operation-rows.ts'
 import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
 import { type Violation, violationsIn } from '../../../analysis/sandbox/violations.ts'
 import { capital } from '../../../analysis/wording/names.ts'
-import { count } from '../../../base/words.ts'
+import { count, joinWithAnd } from '../../../base/words.ts'
 import { isCall } from '../../../simulation/trace/calls.ts'
 import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { NONE } from '../../../simulation/trace/record.ts'
@@ -65,15 +65,32 @@ function finalSentence({ prefix, isSettled }: Seen, result: Result): string | un
 const sentenceOf = (seen: Seen, result: Result): string =>
   finalSentence(seen, result) ?? namedSentence(seen.model, result, seen.prefix)
 
+/** A protocol is not to blame for what happens outside its assumptions. */
 const thisViolates = ({ status }: Pick<Violation, 'status'>): string =>
-  `This violates “${status.label}”.`
+  status.state === 'violated'
+    ? `This violates “${status.label}”.`
+    : `An assumption of “${status.label}” has failed.`
 
 /** It claims no cause, and names the lane that has the mark. */
 function violatedAt(model: LessonModel, violation: Violation): string {
   const host = hostAt(model, recordOf(violation))
   const place = host === NONE ? '' : ` at ${machineName(model, host)}`
+  if (violation.status.state !== 'violated')
+    return `An assumption of “${violation.status.label}” has failed${place}.`
   const span = violation.end === NONE ? '' : ' for a while'
   return `“${capital(violation.status.label)}” is violated${place}${span}.`
+}
+
+/** A violation is told in the present tense, such as “P1 and P2 are both inside”, which a picture that goes on may outdate. */
+const momentOf = (seen: Seen, violation: Violation): string =>
+  endsPicture(seen, recordOf(violation)) ? '' : 'At one point: '
+
+/** A check reads what the machines know in the end. “P1 has not delivered it” may be false of the time before P1’s restart. */
+function sinceRestarts(model: LessonModel): string {
+  const { trace } = model
+  const hosts = new Set(indexesOf(trace, 'reboot').map((at) => trace.entity(at)))
+  const names = joinWithAnd([...hosts].map((host) => machineName(model, host)))
+  return names ? `After the restart of ${names}: ` : ''
 }
 
 /** “This violates” follows only a sentence about the very event that violates the invariant. */
@@ -86,7 +103,7 @@ function harmIn(seen: Seen): string[] {
     const end = harmful.operation?.end ?? NONE
     const own = violations.find((each) => isSameEvent(model, recordOf(each), end))
     return [
-      sentenceOf(seen, harmful),
+      (own ? momentOf(seen, own) : '') + sentenceOf(seen, harmful),
       ...(own ? [thisViolates(own)] : []),
       ...(first && first !== own ? [violatedAt(model, first)] : []),
     ]
@@ -94,7 +111,9 @@ function harmIn(seen: Seen): string[] {
   if (first) {
     // A check's sentence, such as “P2 and P3 both lead”, is false once the violation has ended.
     const sentence = first.end === NONE && checkSentence(model, first.status)
-    return sentence ? [sentence, thisViolates(first)] : [violatedAt(model, first)]
+    return sentence
+      ? [momentOf(seen, first) + sentence, thisViolates(first)]
+      : [violatedAt(model, first)]
   }
   // Liveness is judged when the run ends, which is after its final picture.
   const status = invariantsAt(model, model.trace.length).find(
@@ -102,7 +121,9 @@ function harmIn(seen: Seen): string[] {
   )
   if (!status || !isSettled) return []
   const sentence = checkSentence(model, status)
-  return sentence ? [sentence, thisViolates({ status })] : [`The run violates “${status.label}”.`]
+  return sentence
+    ? [sinceRestarts(model) + sentence, thisViolates({ status })]
+    : [`The run violates “${status.label}”.`]
 }
 
 /** What still waits or has failed. A failure is left out if the same thing has been asked again. */
@@ -137,8 +158,8 @@ function isOvertaken({ model: { trace, work }, prefix }: Seen, { end }: Operatio
   )
 }
 
-/** Whether the picture shows nothing but heartbeats after the operation. */
-function endsPicture({ model, prefix }: Seen, { end }: Operation): boolean {
+/** Whether the picture shows nothing but heartbeats after the record `end`. */
+function endsPicture({ model, prefix }: Seen, end: number): boolean {
   const { trace, unfolded } = model
   return unfolded.all
     .filter(({ at }) => !periodicOf(model).has(at))
@@ -150,16 +171,23 @@ function endsPicture({ model, prefix }: Seen, { end }: Operation): boolean {
 function successIn(seen: Seen, lacksVerdict: boolean): string[] {
   const last = seen.results.at(-1)
   if (last?.state !== 'done' || !last.operation || isOvertaken(seen, last.operation)) return []
-  const sentence = seen.isSettled && endsPicture(seen, last.operation) && finalSentence(seen, last)
+  const sentence =
+    seen.isSettled && endsPicture(seen, last.operation.end) && finalSentence(seen, last)
   if (sentence) return [sentence]
   return lacksVerdict ? [namedSentence(seen.model, last, seen.prefix)] : []
 }
 
-/** A run's own result may be equally true of the harm, so it names the invariant that only the other picture violates. */
+/**
+ * A run's own result may be equally true of the harm, so it names the first invariant that only the other picture violates,
+ * among those that this run has put to the test. Nothing tells that of a Python invariant, which is only “not violated”.
+ */
 function verdictOf(model: LessonModel, other: OtherPicture): string[] {
-  const [violation] = violationsBy(other.model, other.model.trace.prefix(other.cursor))
-  const own = invariantsAt(model, model.trace.length).find(({ id }) => id === violation?.status.id)
-  return own && !hasFailed(own) && !isNotJudged(own) ? [`“${capital(own.label)}” holds.`] : []
+  const held = invariantsAt(model, model.trace.length).filter(({ state }) => state === 'holds')
+  const [own] = violationsBy(other.model, other.model.trace.prefix(other.cursor)).flatMap(
+    ({ status }) => held.filter(({ id }) => id === status.id),
+  )
+  const verdict = model.setup.protocol ? 'is not violated' : 'holds'
+  return own ? [`“${capital(own.label)}” ${verdict}.`] : []
 }
 
 export interface Ending {
@@ -192,5 +220,5 @@ export function endingOf(run: PlannedRun, final: FinalPicture, other?: OtherPict
   }
 
   const harms = resultsAt(trace.length, true).filter(isHarmful)
-  return { marks: marksOf(model, harms, recordOf(violationsBy(model, trace.length)[0])), outcomeAt }
+  return { marks: marksOf(model, harms, violationsBy(model, trace.length)[0]?.status), outcomeAt }
 }

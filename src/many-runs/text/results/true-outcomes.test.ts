@@ -96,10 +96,11 @@ function checkInvariants({ text, run, trace, operations, prefix, said, outcome }
     const [, after] = said.toLowerCase().split(`“${label.toLowerCase()}”`)
     if (after === undefined) continue
     const isViolated = hasFailed(kind === 'liveness' ? final[i] : now[i])
-    expect.soft(isViolated, `a false verdict in ${context}`).toBe(!after.startsWith(' holds'))
+    expect
+      .soft(isViolated, `a false verdict in ${context}`)
+      .toBe(!/^ (holds|is not violated)/.test(after))
     const blamed = operations.filter(
-      ({ isWrong, sentence }) =>
-        isWrong && said.startsWith(`${sentence}. This violates “${label}”`),
+      ({ isWrong, sentence }) => isWrong && said.includes(`${sentence}. This violates “${label}”`),
     )
     if (blamed.length > 0)
       expect
@@ -129,7 +130,7 @@ function checkOperations({ text, trace, operations, prefix, said, outcome }) {
     if (all.every(({ state }) => state === 'done'))
       expect
         .soft(said, `a success is joined to a failure in\n${text}`)
-        .toMatch(/^[^.]*(\.\S[^.]*)*\.( “.*” holds\.)?$/)
+        .toMatch(/^[^.]*(\.\S[^.]*)*\.( “.*” (holds|is not violated)\.)?$/)
     reached.operations++
   }
 }
@@ -194,7 +195,11 @@ async function picturesIn(lines) {
 test.each([
   [
     'stale-cache; set workstations=2; W1 open; W1 close; W2 open; W2 write b; isolate W1; W2 close; W1 open',
-    'W1 opens the stale v0. This violates “no open is stale”. “The server knows every callback” is violated at F.',
+    'W1 opens the stale v0. An assumption of “no open is stale” has failed. An assumption of “the server knows every callback” has failed at F.',
+  ],
+  [
+    'causal-multicast; set saved=off; P1 multicast x; crash P2; restart P2',
+    'After the restart of P2: P2 has not delivered “x (1.1)”. This violates “Every running process delivers every message”.',
   ],
   [
     'eventual-consistency; set merge=lww; isolate A; A add milk; B add tea; heal; A read',
@@ -233,6 +238,10 @@ test.each([
     'lost-reply; compare duplicateTable=off; A add 5; drop REPLY',
     /“At-most-once execution” holds\.$/,
   ],
+  [
+    'stale-cache; set policy=check-on-open; compare policy=callback; W1 open; W1 close; isolate W1; W2 write b; W2 close; heal; W1 open',
+    /^W1 opens v1 “b”\. “No open is stale” holds\.$/,
+  ],
   ['two-phase-commit; compare noVotes=1; C run 1', /^C’s “run 1”: committed\.$/],
 ])('the first run of %j has a verdict too', async (lines, verdict) => {
   const [{ said }] = await picturesIn(lines)
@@ -242,10 +251,35 @@ test.each([
 test.each([
   ['set path=slow-request; C1 synchronize 0 10 10', ''],
   ['compare path=slow-request; C1 synchronize 0 10 10', 'Network delay: no effect on these events'],
+  [
+    'compare method=cristian; C1 synchronize 100 10 10; delay REPLY by 40 ms',
+    'Method: Cristian’s algorithm',
+  ],
   ['compare path=slow-request; C1 synchronize', 'Network delay: 17 ms out, 3 ms back'],
 ])('the last heading of %j is %j', async (lines, heading) => {
   const pictures = await picturesIn(`clock-synchronization; ${lines}`)
   expect(pictures.at(-1).plan.heading).toBe(heading)
+})
+
+test('a violation that the picture outlasts is tied to its moment', async () => {
+  const [{ said }] = await picturesIn(
+    'mutual-exclusion; set bug=no-deferral; P1 request; meanwhile P2 request; P3 request',
+  )
+  expect(said).toMatch(/^At one point: P\d and P\d are both/)
+})
+
+test.each([
+  [
+    'intentions-list; set flag=before; A transfer A B 5; wait 120 ms; crash F; wait 50 ms; restart F',
+    '✕ wrong balances',
+  ],
+  [
+    'whole-system; W1 group join chat P1 P2 P3; isolate P2; W1 group send chat hello',
+    '✕ wrong: 1 reply taken (P2 missed it)',
+  ],
+])('%j has the mark %j', async (lines, label) => {
+  const [{ plan }] = await picturesIn(lines)
+  expect(plan.marks.at(-1).label).toBe(label)
 })
 
 test('the texts above have reached each kind of claim', () => {
