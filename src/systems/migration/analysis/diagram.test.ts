@@ -5,6 +5,7 @@ import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { readScreen } from '../../../testing/experiments/screen-text.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../testing/runs/trial.ts'
+import { sandboxRun } from '../../../testing/sandbox/sandbox-run.ts'
 import { loadLessonModel } from '../../../ui/drawing/picture/load-model.ts'
 
 test('pages that were never sent, or that a crash has lost, are not drawn as copied', async () => {
@@ -62,11 +63,12 @@ test.each(['copied', 'left'])('pre-copy ends at the freeze if the rest is %s', a
 })
 
 test('the band “Frozen” outlasts the crash of the destination', async () => {
-  const run = trial(libraryDocument('process-migration'), {
-    parameters: { addressSpaceKB: 256 },
-    interventions: [parseFault('1.79s:crash:New')],
-  })
-  const [thawed] = recordsOf(run.trace, ['guestThawed'])
-  const { phases } = await loadLessonModel(run)
+  const { model } = await sandboxRun(
+    libraryDocument('process-migration'),
+    ['50ms:call:Old:migrate New', '550ms:crash:New'],
+    { method: 'freeze-and-copy' },
+  )
+  const { phases, trace } = model
+  const [thawed] = recordsOf(trace, ['guestThawed'])
   expect(phases[phases.findIndex(({ text }) => text === 'Frozen') + 1].at).toBe(thawed.index)
 })
