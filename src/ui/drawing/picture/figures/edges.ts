@@ -23,8 +23,11 @@ export interface Placed {
   readonly radius: number
 }
 
+/** Among lanes, an edge crosses this many gaps. A message that is cut off ends in the last, or it would seem to be for a lane that it passes. */
+type LaidEdge = Edge & { readonly gaps?: number }
+
 export interface Route {
-  readonly edge: Edge
+  readonly edge: LaidEdge
   readonly owner: string
   readonly points: readonly Point[]
   /** The whole way, if the message has not covered it yet. */
@@ -116,19 +119,20 @@ function loop(node: Placed, side: number): Point[] {
 
 /** As much of the way as the edge's message covers. */
 export function routeAlong(
-  edge: Edge,
+  edge: LaidEdge,
   owner: string,
   whole: readonly Point[],
   outlines: readonly Box[] = [],
 ): Route {
-  const share = edge.cut ? shareBefore(whole, outlines) : edge.moving ? MOVED : 1
+  const { cut, moving, gaps = 1 } = edge
+  const share = cut ? (gaps - 1 + shareBefore(whole, outlines)) / gaps : moving ? MOVED : 1
   return { edge, owner, points: shortened(whole, share), ...(edge.moving && { whole }) }
 }
 
 export function routesOf(
   { box }: Canvas,
   nodes: ReadonlyMap<string, Placed>,
-  edges: readonly Edge[],
+  edges: readonly LaidEdge[],
   outlines: readonly Box[] = [],
 ): Route[] {
   const all = [...nodes.values()]

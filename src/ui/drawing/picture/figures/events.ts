@@ -207,7 +207,8 @@ function drawRun(
     const short = message.moving || message.cut ? 0 : Math.sign(source.lane - goal) * gap
     const tip: Point = [Math.min(right, reach), y(goal) + short]
     nodes.set(`tip ${i}`, { name: `${lane}, not arrived`, box: boxAround(tip, 1, 1), radius: 0 })
-    return { bend: 0, ...canvas.live.withLateLabel(message), to: `tip ${i}` }
+    const gaps = Math.max(1, Math.abs(source.lane - goal))
+    return { bend: 0, ...canvas.live.withLateLabel(message), to: `tip ${i}`, gaps }
   })
   const routes = routesOf(canvas, nodes, edges).map((route) => aroundEvents(route, nodes))
   drawRoutes(canvas, routes)
