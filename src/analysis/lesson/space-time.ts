@@ -66,11 +66,13 @@ function marksOf({ trace, setup }: LessonRun): (SpaceTime['marks'][number] & { i
     'damaged',
     'lost',
     'crash',
+    'reboot',
   ]).filter((record) => record.type !== 'lost' || metres.has(record.receiver))
   return records.map((record) => {
     const { type, index, time, entity } = record
     const at = (host = -1) => ({ index, time, metre: metres.get(host) ?? 0 })
     if (type === 'crash') return { ...at(entity), label: 'crash', tone: 'loss' }
+    if (type === 'reboot') return { ...at(entity), label: 'restart', tone: 'timer' }
     if (type === 'collision')
       return {
         ...at(senders.get(trace.parentOf(entity))),
