@@ -13,6 +13,7 @@ import { withFields } from '../lesson/session-values.ts'
 import { byRecord, Intervals } from '../lesson/sorted.ts'
 import { among } from '../lesson/subject.ts'
 import { LINEAR, scaleOf } from './axis.ts'
+import { decidingExchanges } from './deciding-exchanges.ts'
 import { atScale, isOfBusyWork, USERS_DETAIL_NS, withoutGateway } from './detail.ts'
 import { hasBuild } from './frames.ts'
 import { commandOfItem } from './room.ts'
@@ -98,7 +99,8 @@ function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): Less
   const first = model.trace.firstAt(plan.fromNs)
   const isShown = ({ host }: LessonNode): boolean => !plan.omittedHosts.includes(host)
   // The plan knows the messages by their labels without values.
-  const drawn = new Set(whole.unfolded.all.filter(plan.draws).map(({ at }) => at))
+  const deciding = decidingExchanges(whole)
+  const drawn = new Set([...whole.unfolded.all, ...deciding].filter(plan.draws).map(({ at }) => at))
   const isDrawn = (item: Item): boolean =>
     isMessage(item)
       ? item.at >= first &&
@@ -111,7 +113,7 @@ function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): Less
     tone: 'loss' as const,
   }))
   const chosen = ({ all }: Intervals<Item>): Intervals<Item> => {
-    const items = among(all.filter(isDrawn), isShown)
+    const items = among([...all, ...deciding].filter(isDrawn), isShown)
       .map((item) => withDiscards(model.trace, withoutGateway(model, item)))
       .map((item) => withLateLabels(model.trace, plan, withNamedReceiver(model, plan, item)))
     const marks = [...firstValues(model, items, first), ...valueMarks(model, harms)]

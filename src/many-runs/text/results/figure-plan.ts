@@ -5,9 +5,11 @@ import { nameOf } from '../../../analysis/lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../../../analysis/lesson/model.ts'
 import { injectedIn } from '../../../analysis/lesson/records.ts'
 import { periodicOf } from '../../../analysis/sandbox/periodic.ts'
+import { decidingExchanges } from '../../../analysis/timeline/deciding-exchanges.ts'
 import { isOfBusyWork } from '../../../analysis/timeline/detail.ts'
 import { targetEntity } from '../../../analysis/wording/describe-intervention.ts'
 import { joinWithAnd } from '../../../base/words.ts'
+import { runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { parseText } from '../../../scenario/text/parse.ts'
 import type { ParsedText } from '../../../scenario/text/parsed-text.ts'
@@ -209,7 +211,10 @@ export function figurePlan(
   const parsed = parseText(text)
   const added = addedTo(resolved, inputs.interventions)
   const { marks, outcomeAt } = endingOf(run, finalPicture(parsed, resolved), other)
-  const messages = model.unfolded.all.filter(({ type }) => type === 'message')
+  const messages = [
+    ...model.unfolded.all.filter(({ type }) => type === 'message'),
+    ...(runsShell(document) ? decidingExchanges(model) : []),
+  ]
   const faults = faultsIn(model, interventions)
   const kept = distinct([
     ...struckBy(model, messages, faults),
@@ -247,7 +252,7 @@ export function figurePlan(
     ['', hiddenLabels.map(unlessDrawn)],
     ['', routine.map(unlessDrawn)],
     ['', busyOmissions(model, inView)],
-    ['', undrawnKinds(model, fromNs, endNs, drawn)],
+    ['', undrawnKinds(model, messages, fromNs, endNs, drawn)],
     [periodic.some((name) => drawn.has(name)) ? 'other periodic' : 'periodic', periodic],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])

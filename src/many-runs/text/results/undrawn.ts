@@ -2,7 +2,7 @@
 
 import { defaultStyle } from '../../../analysis/lesson/defaults.ts'
 import type { Packet } from '../../../analysis/lesson/description.ts'
-import type { LessonModel } from '../../../analysis/lesson/model.ts'
+import type { Item, LessonModel } from '../../../analysis/lesson/model.ts'
 import { isInBuild } from '../../../analysis/timeline/detail.ts'
 
 /** More would not be read. */
@@ -19,12 +19,13 @@ function kindOf(packet: Packet, drawn: ReadonlySet<string>): string {
 /** `drawn` has the names of the figure's arrows. A build has its own remark. */
 export function undrawnKinds(
   model: LessonModel,
+  messages: readonly Item[],
   fromNs: number,
   endNs: number,
   drawn: ReadonlySet<string>,
 ): string[] {
-  const { trace, unfolded } = model
-  const arrows = new Set(unfolded.all.flatMap(({ type, at }) => (type === 'message' ? at : [])))
+  const { trace } = model
+  const arrows = new Set(messages.map(({ at }) => at))
   const undrawn = model
     .packets()
     // A message within one machine has no frame, and its exchange stands for it.

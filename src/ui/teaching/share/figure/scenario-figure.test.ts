@@ -211,3 +211,23 @@ test('the footnote omits only some of a kind that is drawn', async () => {
       .join(' '),
   ).toContain('some WHO RUNS')
 })
+
+test('in a space-time diagram, a message that is cut off ends in the gap before its receiver', async () => {
+  const { sketch } = await chartOf('system lamport-clocks\nisolate P3\nP1 send P3')
+  const [, passed, receiver] = sketch.lanes
+  const [shaft] = cornersOf(sketch.shapes.find(({ d, dashed }) => d && dashed).d)
+  expect(shaft.at(-1)[1]).toBeGreaterThan(passed.y + 10)
+  expect(shaft.at(-1)[1]).toBeLessThan(receiver.y - 10)
+})
+
+test('a restart on a cable is marked', async () => {
+  const { words } = await chartOf('system ethernet-collision\ncrash S2\nrestart S2\nS1 send S2 64')
+  expect(words).toContain('restart')
+})
+
+test('the exchange that ends a doubt is drawn', async () => {
+  const { words } = await chartOf(
+    'system whole-system\nW1 echo 1 > a\ndrop COMMIT to F2\nwait 1 ms\ncrash W1\nwait 5 s',
+  )
+  for (const label of ['PEER DECISION REQUEST', 'COMMITTED']) expect(words).toContain(label)
+})
