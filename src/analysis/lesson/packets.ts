@@ -305,13 +305,12 @@ function framePackets(run: LessonRun): Packet[] {
     const identity = [
       trace.parentOf(entity),
       type,
-      sender,
+      [sender, type === 'REPLY' && fields.number('from process')],
       addressee !== undefined && pid & GROUP_BIT ? addressee : pid,
       fields.number('offset'),
       type !== 'SEND' && countWhile(moves.get(exchange) ?? [], (at) => at < queued),
       // A server that executes a request again sends a new reply.
       type === 'REPLY' && repliesBefore(trace, exchange, sender, queued),
-      type === 'REPLY' && fields.number('from process'),
       type === 'SEND' ? fields.forwards : fields.number('argument'),
       envelope && fields.number('sequence'),
       // A gateway sends one broadcast or update on each of its networks.
