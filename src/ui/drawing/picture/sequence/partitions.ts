@@ -1,6 +1,7 @@
 /** Partitions in the sequence diagram. A line means that nothing gets across, so no delivered message may cross it. */
 import { sideOf } from '../../../../analysis/lesson/cable.ts'
 import type { Partition } from '../../../../analysis/lesson/model.ts'
+import { NONE } from '../../../../simulation/trace/record.ts'
 import type { Moment } from '../moment.ts'
 import { type Box, centreOf, growBox, overlap, type Sketch } from '../sketch.ts'
 import { textWidth } from '../text.ts'
@@ -16,19 +17,21 @@ function clearOfDeliveries(
   { slots, grid, playhead = Infinity }: Layout,
   { at }: Partition,
   y: number,
-  [left, right]: Stretch,
+  stretch: Stretch,
+  isScenario: boolean,
 ): Stretch {
+  let [left, right] = stretch
   for (const { item, x, endXs } of slots)
     for (const [i, arrival] of item.arrivals.entries()) {
-      if (arrival.lost) continue
+      if (arrival.lost || (isScenario && arrival.at === NONE)) continue
       const line: Line = [
         [x, laneY(grid, item.node)],
-        [endXs[i] ?? x, grid.endOf(item, arrival)],
+        [endXs[i] ?? x, laneY(grid, arrival.to)],
       ]
       if (!crosses(line, y)) continue
       const [crossing] = pointAt(line, y)
-      // In a sandbox, an arrow in flight may never get there.
-      if (crossing > playhead) continue
+      // In a sandbox, an arrow in flight may never get there. A held one may get there only after the heal.
+      if (crossing > Math.min(playhead, stretch[1] + CLEARANCE)) continue
       if (item.at < at) left = Math.max(left, crossing + CLEARANCE)
       else right = Math.min(right, crossing - CLEARANCE)
     }
@@ -78,7 +81,7 @@ export function drawPartitions(
     const [border = Number.NaN] = borders
     if (borders.length === 1 && border > 0) {
       const y = grid.y(2 * border - 1)
-      const [left, right] = clearOfDeliveries(layout, partition, y, stretch)
+      const [left, right] = clearOfDeliveries(layout, partition, y, stretch, !!show.plan)
       if (left < right)
         sketch.line([left, y], [right, y], { stroke: 'loss', weight: 3, dashed: true })
     } else if (borders.length > 0) {

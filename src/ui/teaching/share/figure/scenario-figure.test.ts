@@ -231,3 +231,14 @@ test('the exchange that ends a doubt is drawn', async () => {
   )
   for (const label of ['PEER DECISION REQUEST', 'COMMITTED']) expect(words).toContain(label)
 })
+
+test.each(['', 'heal\nP1 multicast b\nrelease q'])(
+  'a held message does not erase the line of a later partition: %j',
+  async (more) => {
+    const lines = `P1 multicast q\nhold q to P3\nisolate P3\nP2 multicast a\n${more}`
+    const { sketch, slots } = await chartOf(`system causal-multicast\n${lines}`)
+    const line = sketch.shapes.find(({ stroke, dashed }) => stroke === 'loss' && dashed)
+    const { tip } = slots.flatMap(({ rays }) => rays).find(({ fate }) => fate === 'cut off')
+    expect(cornersOf(line.d)[0][0][0]).toBeLessThan(tip[0])
+  },
+)
