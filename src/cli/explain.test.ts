@@ -64,4 +64,6 @@ test('a text is explained with its figure’s numbers, and a fault with the one 
   const told = explanation.steps.map(({ text }) => text).join('\n')
   expect(told).toContain('PREPARE from W1 to F1 is duplicated.')
   expect(told).toContain('F2 commits T1,')
+  expect(told).toContain('COMMIT from W1 to F2 is lost.')
+  expect(told).toMatch(/^W1 is given the command “echo old > a”/)
 })

@@ -65,13 +65,16 @@ function struckMessage(
   const struck = indexesOf(trace, 'lost').find((each) => trace.because(each) === record)
   const frame = struck === undefined ? targetEntity(trace, what) : trace.entity(struck)
   if (frame === NONE) return undefined
-  const item = unfolded.all.find(
-    ({ type, entity }) =>
-      type === 'message' && entity !== NONE && trace.within(entity, EntityType.frame) === frame,
-  )
-  if (!item) return undefined
   const packet = model.packets().find(({ entity, isMulticast }) => entity === frame && !isMulticast)
-  const own = item.arrivals.filter(({ at }) => packet?.arrivals.some((each) => each.at === at))
+  const ownOf = ({ arrivals }: Item): Item['arrivals'] =>
+    arrivals.filter(({ at }) => packet?.arrivals.some((each) => each.at === at))
+  const messages = unfolded.all.filter(({ type }) => type === 'message')
+  const item =
+    messages.find(
+      ({ entity }) => entity !== NONE && trace.within(entity, EntityType.frame) === frame,
+    ) ?? messages.find((each) => ownOf(each).length > 0)
+  if (!item) return undefined
+  const own = ownOf(item)
   return [item, own.length > 0 ? own : item.arrivals]
 }
 
@@ -316,7 +319,8 @@ export function faultsOf(run: ExplainedRun, baseline: ExplainedRun | null | unde
     ).length
     if (idle > 0 && idle >= countOf(interventions.slice(index), intervention)) return []
     const isChange = !isKnown(intervention, index) && !isMoved(intervention, index)
-    if (isTyped(intervention) && !isChange) return []
+    // An empty line, such as the one that opens a session, is no command.
+    if (isTyped(intervention) && !(isChange && intervention.text)) return []
     const describe = EFFECTS[intervention.action] ?? onMessage
     const effect =
       describe(model, intervention, record, isChange) ??
