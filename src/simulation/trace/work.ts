@@ -112,7 +112,7 @@ export interface Operation extends Fate {
   readonly durable?: boolean | undefined
   /** A call that has returned at its start, without a result. The fate is that of the timers that it has left running. */
   readonly hasReturned?: boolean | undefined
-  /** A recovery ends it after its machine has had the answer, so its duration is no delay for that machine. */
+  /** A recovery or a late execution ends it after its machine has had the answer, so its duration is no delay for that machine. */
   readonly endsAfterAnswer?: boolean | undefined
 }
 

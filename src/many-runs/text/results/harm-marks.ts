@@ -45,6 +45,7 @@ function markAt(model: LessonModel, at: RecordIndex, label: string): HarmMark[] 
 /**
  * An event has one mark, and a result says more than the word “violation”.
  * An operation may end at a machine that does nothing wrong, such as a multicast's last receiver, and then has no mark.
+ * Nor has one that ends after its answer, because its machine gets no result at that instant.
  */
 export function marksOf(
   model: LessonModel,
@@ -55,7 +56,8 @@ export function marksOf(
   const word = failure?.state === 'assumption failed' ? 'assumption fails' : 'violation'
   const ofResults = harms.flatMap(({ operation, words }) => {
     const end = operation?.end ?? NONE
-    const isOwn = hostAt(model, end) === operation?.host || isSameEvent(model, end, violation)
+    const isAnswer = hostAt(model, end) === operation?.host && !operation.endsAfterAnswer
+    const isOwn = isAnswer || isSameEvent(model, end, violation)
     return isOwn ? markAt(model, end, crossed(words, true)) : []
   })
   return ofResults.some(({ at }) => isSameEvent(model, at, violation))

@@ -215,6 +215,7 @@ export function describeWork(lesson: Lesson, work: WorkDraft): void {
       ...fate,
       ...(asked && isAnswered && { result: String(value) }),
       ...(!isAnswered && lateExecution(close, last?.index)),
+      endsAfterAnswer: last !== undefined && last.index > close,
       label,
       plural: 'calls',
       restsOn: [
