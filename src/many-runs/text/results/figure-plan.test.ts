@@ -105,7 +105,10 @@ set childCommit=at-once
 compare childCommit=with-top
 W write T1 A
 W commit T1`)
-  expect(harm.outcome).toEqual({ text: 'T1 commits.', isHarm: false })
+  expect(harm.outcome).toEqual({
+    text: 'After this picture: “No child outlives an aborted ancestor” is violated at A.',
+    isHarm: true,
+  })
   expect(cure.outcome.text).not.toContain('holds')
 })
 

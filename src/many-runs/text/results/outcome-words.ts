@@ -24,10 +24,14 @@ function ofWaiting(words: string, { result }: Operation, hasWait: boolean): stri
   return hasWait && words !== 'in progress' ? ` has not ended (${words})` : ' has not ended'
 }
 
-/** The list's “fails: no quorum” and “no quorum” become “fails (no quorum)”, and its “aborted” becomes “is aborted”. */
+/**
+ * The list's “fails: no quorum” and “no quorum” become “fails (no quorum)”, and its “aborted” becomes “is aborted”.
+ * What is interrupted may have taken effect, so it is not said to fail.
+ */
 function ofFailure(words: string): string {
-  const [fate = '', ...reason] = words.split(': ')
-  if (!/^(fails|aborted|stopped|not typed|not carried out)\b/.test(fate)) return ` fails (${words})`
+  const [fate = '', ...reason] = words.replace(/^interrupted[;,]/, 'interrupted:').split(': ')
+  if (!/^(fails|interrupted|aborted|stopped|not typed|not carried out)\b/.test(fate))
+    return ` fails (${words})`
   const link = fate.startsWith('fails') ? ' ' : ' is '
   return link + fate + (reason.length > 0 ? ` (${reason.join(': ')})` : '')
 }

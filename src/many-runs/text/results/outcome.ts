@@ -1,6 +1,6 @@
 /** Chooses what stands under a scenario's picture. It says nothing rather than something that may no longer be so. */
 
-import { invariantsAt } from '../../../analysis/invariants.ts'
+import { type InvariantStatus, invariantsAt } from '../../../analysis/invariants.ts'
 import type { HarmMark, Outcome } from '../../../analysis/lesson/figure-plan.ts'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { indexesOf } from '../../../analysis/lesson/records.ts'
@@ -18,6 +18,7 @@ import { isTyped } from '../../../simulation/trace/run-inputs.ts'
 import type { Operation } from '../../../simulation/trace/work.ts'
 import { hostAt, isSameEvent, marksOf } from './harm-marks.ts'
 import { checkSentence, namedSentence, ownSentence, type Result } from './outcome-words.ts'
+import { unfinishedFaults } from './unfinished-faults.ts'
 
 export interface PlannedRun extends ActedRun {
   readonly model: LessonModel
@@ -81,9 +82,12 @@ function violatedAt(model: LessonModel, violation: Violation): string {
   return `“${capital(violation.status.label)}” is violated${place}${span}.`
 }
 
-/** A violation is told in the present tense, such as “P1 and P2 are both inside”, which a picture that goes on may outdate. */
+/**
+ * A violation is told in the present tense, such as “P1 and P2 are both inside”, which a picture that goes on may outdate.
+ * Other harm lasts, such as a wrong snapshot, so the words do not say that it has passed.
+ */
 const momentOf = (seen: Seen, violation: Violation): string =>
-  endsPicture(seen, recordOf(violation)) ? '' : 'At one point: '
+  endsPicture(seen, recordOf(violation)) ? '' : 'During this run: '
 
 /** A check reads what the machines know in the end. “P1 has not delivered it” may be false of the time before P1’s restart. */
 function sinceRestarts(model: LessonModel): string {
@@ -93,8 +97,20 @@ function sinceRestarts(model: LessonModel): string {
   return names ? `After the restart of ${names}: ` : ''
 }
 
+/** Liveness is judged when the run ends, which is after its final picture. */
+const livenessViolations = (model: LessonModel): InvariantStatus[] =>
+  invariantsAt(model, model.trace.length).filter(
+    ({ kind, state }) => kind === 'liveness' && state === 'violated',
+  )
+
+interface Harm {
+  readonly sentences: readonly string[]
+  /** The invariants that those sentences name. */
+  readonly named: readonly (InvariantStatus | undefined)[]
+}
+
 /** “This violates” follows only a sentence about the very event that violates the invariant. */
-function harmIn(seen: Seen): string[] {
+function harmIn(seen: Seen): Harm | undefined {
   const { model, prefix, results, isSettled } = seen
   const violations = violationsBy(model, prefix)
   const [first] = violations
@@ -102,28 +118,47 @@ function harmIn(seen: Seen): string[] {
   if (harmful) {
     const end = harmful.operation?.end ?? NONE
     const own = violations.find((each) => isSameEvent(model, recordOf(each), end))
-    return [
+    const sentences = [
       (own ? momentOf(seen, own) : '') + sentenceOf(seen, harmful),
       ...(own ? [thisViolates(own)] : []),
       ...(first && first !== own ? [violatedAt(model, first)] : []),
     ]
+    return { sentences, named: [own?.status, first?.status] }
   }
   if (first) {
     // A check's sentence, such as “P2 and P3 both lead”, is false once the violation has ended.
     const sentence = first.end === NONE && checkSentence(model, first.status)
-    return sentence
+    const sentences = sentence
       ? [momentOf(seen, first) + sentence, thisViolates(first)]
       : [violatedAt(model, first)]
+    return { sentences, named: [first.status] }
   }
-  // Liveness is judged when the run ends, which is after its final picture.
-  const status = invariantsAt(model, model.trace.length).find(
-    ({ kind, state }) => kind === 'liveness' && state === 'violated',
-  )
-  if (!status || !isSettled) return []
+  if (!isSettled) return undefined
+  const [later] = violationsBy(model, model.trace.length)
+  if (later)
+    return { sentences: [`After this picture: ${violatedAt(model, later)}`], named: [later.status] }
+  const [status] = livenessViolations(model)
+  if (!status) return undefined
   const sentence = checkSentence(model, status)
-  return sentence
+  const sentences = sentence
     ? [sinceRestarts(model) + sentence, thisViolates({ status })]
     : [`The run violates “${status.label}”.`]
+  return { sentences, named: [status] }
+}
+
+/** The violations of a whole run, with those of safety first. */
+const failuresOf = (model: LessonModel): InvariantStatus[] => [
+  ...violationsBy(model, model.trace.length).map(({ status }) => status),
+  ...livenessViolations(model),
+]
+
+/** If only one outcome of a comparison named what both runs violate, the compared value would seem to cause that. */
+function sharedHarm(model: LessonModel, { named }: Harm, other: OtherPicture): string[] {
+  const id = failuresOf(other.model)[0]?.id
+  const own = failuresOf(model).find((each) => each.id === id && each.state === 'violated')
+  return own && !named.some((each) => each?.id === id)
+    ? [`This run also violates “${own.label}”.`]
+    : []
 }
 
 /** What still waits or has failed. A failure is left out if the same thing has been asked again. */
@@ -210,10 +245,16 @@ export function endingOf(run: PlannedRun, final: FinalPicture, other?: OtherPict
     const isSettled = isOver && final.isAtRest
     const seen = { model, prefix, isSettled, results: resultsAt(prefix, isSettled) }
     const harm = harmIn(seen)
-    if (harm.length > 0)
-      return { text: [...harm, ...(isOver ? verdict : [])].join(' '), isHarm: true }
+    if (harm) {
+      const shared = other && isSettled ? sharedHarm(model, harm, other) : []
+      const text = [...harm.sentences, ...shared, ...(isOver ? verdict : [])].join(' ')
+      return { text, isHarm: true }
+    }
     if (!isOver) return undefined
-    const troubles = troublesIn(seen)
+    const troubles = [
+      ...troublesIn(seen),
+      ...(isSettled ? unfinishedFaults(run, model, cursor) : []),
+    ]
     const told = troubles.length > 0 ? troubles : successIn(seen, !!other && verdict.length === 0)
     const text = [...told, ...verdict].join(' ')
     return text ? { text, isHarm: false } : undefined

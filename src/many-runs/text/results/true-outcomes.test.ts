@@ -90,12 +90,16 @@ function checkNames({ text, trace, said }) {
 function checkInvariants({ text, run, trace, operations, prefix, said, outcome }) {
   const context = `“${said}” of\n${text}`
   const [now, final] = [prefix, trace.length].map((each) => invariantsAt(run.model, each))
-  if (now.some((each) => each.kind === 'safety' && hasFailed(each)))
+  const isChosen = /\n(meanwhile )?wait .*\s*$/.test(text)
+  if ((isChosen ? now : final).some((each) => each.kind === 'safety' && hasFailed(each)))
     expect.soft(outcome?.isHarm, `no harm in ${context}`).toBe(true)
   for (const [i, { label, kind, record }] of now.entries()) {
-    const [, after] = said.toLowerCase().split(`“${label.toLowerCase()}”`)
+    const [before, after] = said.toLowerCase().split(`“${label.toLowerCase()}”`)
     if (after === undefined) continue
-    const isViolated = hasFailed(kind === 'liveness' ? final[i] : now[i])
+    const isOfRun = /(after this picture: (an assumption of )?|this run also violates )$/.test(
+      before,
+    )
+    const isViolated = hasFailed(kind === 'liveness' || isOfRun ? final[i] : now[i])
     expect
       .soft(isViolated, `a false verdict in ${context}`)
       .toBe(!/^ (holds|is not violated)/.test(after))
@@ -226,6 +230,16 @@ test.each([
     'lost-reply; crash A; A add 5; A set 1; A get',
     'A’s “set 1” is not carried out. A’s “get” is not carried out. 1 earlier operation has not succeeded either.',
   ],
+  [
+    'leader-election; pause P5 for 300 ms; meanwhile P2 elect',
+    'After this picture: “At most one running process is the leader” is violated at P5 for a while.',
+  ],
+  ['leader-election; pause P1 for 300 ms; meanwhile P2 elect', 'P1 is still paused.'],
+  ['leader-election; pause P1 for 300 ms; meanwhile crash P1; P2 elect', ''],
+  [
+    'whole-system; W1 echo 2 > x; drop COMMIT to F2; meanwhile crash W1; W2 cat x',
+    'W1’s “echo 2 > x” is interrupted (keeps what it has committed).',
+  ],
   // The message is still on its way in this picture, and is lost only later.
   ['lamport-clocks; P1 send P2; 1 s crash P3; meanwhile P1 send P3; wait 1 us', ''],
 ])('the outcome of %j is %j', async (lines, expected) => {
@@ -265,7 +279,7 @@ test('a violation that the picture outlasts is tied to its moment', async () => 
   const [{ said }] = await picturesIn(
     'mutual-exclusion; set bug=no-deferral; P1 request; meanwhile P2 request; P3 request',
   )
-  expect(said).toMatch(/^At one point: P\d and P\d are both/)
+  expect(said).toMatch(/^During this run: P\d and P\d are both/)
 })
 
 test.each([
@@ -280,6 +294,20 @@ test.each([
 ])('%j has the mark %j', async (lines, label) => {
   const [{ plan }] = await picturesIn(lines)
   expect(plan.marks.at(-1).label).toBe(label)
+})
+
+test('both runs of a comparison name an invariant that both violate', async () => {
+  const pictures = await picturesIn(
+    'causal-multicast; compare causes=off; P1 multicast q; hold q to P3; P2 multicast r; release q; P3 multicast z; drop z to P1',
+  )
+  expect(pictures.map(({ said }) => said.includes('delivers every message'))).toEqual([true, true])
+})
+
+test('a late execution has no mark at the client, which has had its answer', async () => {
+  const [{ plan, trace }] = await picturesIn(
+    'lost-reply; set duplicateTable=off; A set 10; delay set by 400 ms; wait 200 ms; A add 5',
+  )
+  expect(plan.marks.map(({ host }) => trace.nameOf(host))).toEqual(['S'])
 })
 
 test('the texts above have reached each kind of claim', () => {
