@@ -62,13 +62,14 @@ const drawnModel = cached((plan: FigurePlan) =>
         ? [{ type: 'mark', at, end: at, node, label, tone: 'loss', entity: host, arrivals: [] }]
         : []
     })
+    const isInView = ({ at }: Item): boolean => model.trace.time(at) >= plan.fromNs
     const events = [
+      // A timeout shares its record with the bar that it causes, and must stand before that.
+      ...forcedTimeouts(model).filter(isInView),
       ...itemsInView(model, plan)
         .map((item) => withNamedReceiver(model, plan, withDiscards(model.trace, item)))
         .map((item) => withLateLabels(model.trace, plan, item)),
-      ...[...forcedTimeouts(model), ...failedOperations(model)].filter(
-        ({ at }) => model.trace.time(at) >= plan.fromNs,
-      ),
+      ...failedOperations(model).filter(isInView),
       ...marks,
     ].sort(byRecord)
     const all = [...events, ...finalHeals(model, events, plan.endNs)].sort(byRecord)

@@ -242,3 +242,19 @@ test.each(['', 'heal\nP1 multicast b\nrelease q'])(
     expect(cornersOf(line.d)[0][0][0]).toBeLessThan(tip[0])
   },
 )
+
+const wordsOf = async (text: string): Promise<string> =>
+  (await savedFigure(`system ${text}`)).sketches
+    .flatMap(({ shapes }) => shapes.flatMap((shape) => shape.text ?? []))
+    .join(' ')
+    .replace(/\s/g, ' ')
+
+const SPLIT_LEADERS = 'system raft-election\nset servers=3\nS1 elect\nisolate S1\ntimeout S3\nheal'
+
+test('a forced timeout stands before the bar that it causes', async () => {
+  const { slots } = await chartOf(SPLIT_LEADERS)
+  const [mark, bar] = ['forced timeout', 'candidate, term 3'].map((label) =>
+    slots.find(({ item }) => item.label === label),
+  )
+  expect(mark.box.x + mark.box.width).toBeLessThanOrEqual(bar.x)
+})
