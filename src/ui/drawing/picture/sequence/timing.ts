@@ -66,6 +66,7 @@ export function longWaits(
   trace: Trace,
   items: readonly Item[],
   range: Pick<Range, 'first' | 'prefix'> & Partial<Pick<Range, 'to' | 'waits'>>,
+  barsAreStates = false,
 ): Wait[] {
   if (range.waits) return []
   const time = (record: number): number => trace.time(record)
@@ -103,7 +104,8 @@ export function longWaits(
       at <= bar.end &&
       bar.end !== NONE &&
       time(bar.end) - time(bar.at) <= 2 * duration
-    return duration < least || items.some(isWork) ? [] : { since, at, endTime, duration }
+    const isExplained = !barsAreStates && items.some(isWork)
+    return duration < least || isExplained ? [] : { since, at, endTime, duration }
   })
   const shortest = Math.min(...pauses.map(({ duration }) => duration).filter((ns) => ns >= major))
   return pauses.flatMap(({ duration, ...pause }) => {
@@ -119,6 +121,7 @@ export function waitsOnPage(
   trace: Trace,
   items: readonly Item[],
   range: Pick<Range, 'first' | 'prefix'>,
+  barsAreStates = false,
 ): Wait[] {
   const folds = items.flatMap(({ at, repeats = [] }) => {
     const last = repeats[countWhile(repeats, (each) => each.at < range.prefix) - 1]
@@ -129,7 +132,7 @@ export function waitsOnPage(
     ...item,
     at: Math.max(item.at, range.first),
   }))
-  return longWaits(trace, drawn, range).filter(
+  return longWaits(trace, drawn, range, barsAreStates).filter(
     ({ since, at, isMinor }) =>
       !isMinor && !folds.some((fold) => fold.at <= since && at <= fold.last.at),
   )

@@ -79,7 +79,7 @@ function restOf(item: Item, from: RecordIndex): Item {
 }
 
 function selectionOf(whole: Whole, items: readonly Item[], [first, end]: Row): Selection {
-  const { trace } = whole.moment.model
+  const { trace, setup } = whole.moment.model
   const until = edgeOf(whole, items, end)
   const from = first > 0 ? (items[first]?.at ?? 0) : trace.firstAt(whole.plan.fromNs)
   // An arrow that ends in the next row is still on its way in this one.
@@ -90,7 +90,8 @@ function selectionOf(whole: Whole, items: readonly Item[], [first, end]: Row): S
   return {
     items: drawn,
     startTime: first > 0 ? trace.time(from) : whole.plan.fromNs,
-    waits: waitsOnPage(trace, drawn, { first: from, prefix: until }),
+    // A protocol's handlers take no time, so a bar such as “leader” does not account for a silence.
+    waits: waitsOnPage(trace, drawn, { first: from, prefix: until }, !!setup.protocol),
     until,
     gaps: [],
     // Items with a match share no label with their neighbours.

@@ -258,3 +258,7 @@ test('a forced timeout stands before the bar that it causes', async () => {
   )
   expect(mark.box.x + mark.box.width).toBeLessThanOrEqual(bar.x)
 })
+
+test('a leader’s bar does not hide the silence before an election', async () => {
+  expect((await chartOf(SPLIT_LEADERS)).words).toContain('247 ms')
+})
