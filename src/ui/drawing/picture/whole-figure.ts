@@ -1,5 +1,6 @@
 /** Draws a scenario's whole figure. Only a scenario loads this, so it is passed to the picture with the step. */
 import type { FigurePlan } from '../../../analysis/lesson/figure-plan.ts'
+import { ownOmissions } from '../../../analysis/lesson/own-omissions.ts'
 import { scenarioSession } from '../../../analysis/timeline/scenario-session.ts'
 import { cached } from '../../../base/cached.ts'
 import { LruCache } from '../../../base/lru-cache.ts'
@@ -55,7 +56,8 @@ const WHOLE_FIGURE: WholeFigure = {
   ending({ show: { plan }, model, time, figures }, width, isDiagram) {
     if (!plan) return undefined
     // A system's own figure, such as a ring, chooses what it draws, so the plan's omissions are not its own.
-    const omissions = figures?.includes('sequence') === false ? '' : plan.note
+    const omissions =
+      figures?.includes('sequence') === false ? ownOmissions(model, figures, plan.endNs) : plan.note
     const note = [plan.faultLinesAt(time), plan.absences, omissions].filter(Boolean).join(' ')
     const scale = isDiagram ? `Not to scale.${keyOf(plan)(model)}` : ''
     return drawEnding(width, { ...plan, note }, { time, ordinal: -1 }, scale)

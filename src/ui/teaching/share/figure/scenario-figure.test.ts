@@ -262,3 +262,11 @@ test('a forced timeout stands before the bar that it causes', async () => {
 test('a leader’s bar does not hide the silence before an election', async () => {
   expect((await chartOf(SPLIT_LEADERS)).words).toContain('247 ms')
 })
+
+test.each([
+  'clock-synchronization\nC1 synchronize 50 10 10\nC2 synchronize -20 5 5',
+  'consistent-hashing\nN8 lookup 54\nN8 lookup 40',
+])('the own figure of %j says that it omits the first operation’s messages', async (text) => {
+  expect(await wordsOf(text)).toContain('omits earlier messages')
+  expect(await wordsOf(text.slice(0, text.lastIndexOf('\n')))).not.toContain('omits')
+})
