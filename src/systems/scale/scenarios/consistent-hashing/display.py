@@ -288,7 +288,8 @@ def lookup():
         start, end = identifier(a), identifier(b)
         edges.append({"from": start, "to": end, "message": m})
         if is_lost and (a, b, False) in log:
-            edges[-1].update(label="lost", bend=1)
+            # The user may also have cut the link, or crashed the receiver.
+            edges[-1].update(label="undelivered" if BY_HAND else "lost", bend=1)
         elif m["name"] != "found":
             step = max(2**i for i in range(M) if 2**i <= distance(start, end))
             edges[-1]["label"] = f"{start} + {step}" if FINGERS else m["fields"]["hops"]

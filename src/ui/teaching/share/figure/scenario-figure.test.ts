@@ -270,3 +270,9 @@ test.each([
   expect(await wordsOf(text)).toContain('omits earlier messages')
   expect(await wordsOf(text.slice(0, text.lastIndexOf('\n')))).not.toContain('omits')
 })
+
+test('a hop that is cut off is not called lost', async () => {
+  const words = await wordsOf('consistent-hashing\nisolate N42\nN8 lookup 54\nwait 30 ms\nheal')
+  expect(words).toContain('undelivered')
+  expect(words).not.toContain('lost')
+})
