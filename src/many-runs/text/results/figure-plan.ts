@@ -252,7 +252,7 @@ export function figurePlan(
     ['', hiddenLabels.map(unlessDrawn)],
     ['', routine.map(unlessDrawn)],
     ['', busyOmissions(model, inView)],
-    ['', undrawnKinds(model, messages, fromNs, endNs, drawn)],
+    ['', undrawnKinds(model, messages, fromNs, endNs, inView.filter(draws))],
     [periodic.some((name) => drawn.has(name)) ? 'other periodic' : 'periodic', periodic],
     [omitted.length > 1 ? 'machines' : 'machine', omitted.map(({ name }) => name)],
   ])

@@ -276,3 +276,7 @@ test('a hop that is cut off is not called lost', async () => {
   expect(words).toContain('undelivered')
   expect(words).not.toContain('lost')
 })
+
+test('the footnote omits only some of a kind that is drawn under another name', async () => {
+  expect(await wordsOf('processor-pool\ncrash P1\nW1 submit 10')).toContain('some POLL LOAD')
+})
