@@ -4,6 +4,7 @@
  */
 
 import { NS_PER_MS } from '../../base/time-units.ts'
+import { isByHand } from '../../simulation/trace/calls.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import type {
   Edge,
@@ -74,6 +75,14 @@ class Binding {
     const label = !failure || text.includes(failure) ? text : changed
     this.bind(label, host)
     return label
+  }
+
+  /** A lane spans the whole run, but a failure may have begun only after its events. A lesson's text says when. */
+  lane(text: string, host: EntityId | undefined): string {
+    const { model } = this.run
+    const failure = host === undefined ? undefined : machineAt(model, host, this.now.prefix).failure
+    if (!failure || !isByHand(model.setup.parameters ?? {})) return this.label(text, host)
+    return this.label(text.includes(failure) ? text : `${text} (now ${failure})`, host)
   }
 
   row<T extends OfMachine & { readonly label?: string }>(row: T): T {
@@ -158,7 +167,7 @@ function liveGraph(binding: Binding, graph: Graph): Graph {
 
 function liveEvents(binding: Binding, figure: Events): Events {
   const { run } = binding
-  const renamed = new Map(figure.lanes.map((lane) => [lane, binding.label(lane, run.hostIn(lane))]))
+  const renamed = new Map(figure.lanes.map((lane) => [lane, binding.lane(lane, run.hostIn(lane))]))
   const laneOf = (lane: string): string => renamed.get(lane) ?? lane
   const events = figure.events.map((event) => ({ ...event, lane: laneOf(event.lane) }))
   const byId = new Map(events.map((event) => [event.id, event]))
@@ -239,7 +248,12 @@ function changesTo(figure: Figure, binding: Binding): object {
     case 'plot':
       return { series: rowsOf(figure.series) }
     case 'space-time':
-      return { stations: rowsOf(figure.stations) }
+      return {
+        stations: figure.stations.map((each) => ({
+          ...each,
+          label: binding.lane(each.label, binding.run.hostIn(each.label)),
+        })),
+      }
     case 'sets':
       return {
         members: figure.members.map((each) => {

@@ -280,3 +280,10 @@ test('a hop that is cut off is not called lost', async () => {
 test('the footnote omits only some of a kind that is drawn under another name', async () => {
   expect(await wordsOf('processor-pool\ncrash P1\nW1 submit 10')).toContain('some POLL LOAD')
 })
+
+test.each([
+  ['lamport-clocks\nP1 send P3\ncrash P3', 'P3 (now crashed)'],
+  ['ethernet-collision\nS1 send S2 64\ncrash S2', 'S2 (now crashed)'],
+])('in %j, a lane is not called crashed for its whole length', async (text, name) => {
+  expect(await wordsOf(text)).toContain(name)
+})
