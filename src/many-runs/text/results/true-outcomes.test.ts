@@ -235,6 +235,10 @@ test.each([
     'After this picture: “At most one running process is the leader” is violated at P5 for a while.',
   ],
   ['leader-election; pause P1 for 300 ms; meanwhile P2 elect', 'P1 is still paused.'],
+  [
+    'raft-election; S1 elect; wait 200 ms; delay heartbeat to S2 by 20 s',
+    'A delayed message has not arrived.',
+  ],
   ['leader-election; pause P1 for 300 ms; meanwhile crash P1; P2 elect', ''],
   [
     'whole-system; W1 echo 2 > x; drop COMMIT to F2; meanwhile crash W1; W2 cat x',
