@@ -256,6 +256,21 @@ export function testStory(document) {
     expect(firstDifference(again.trace, trace)).toBeNull()
   })
 
+  test('can be played back: every change undoes the one before', () => {
+    const { trace } = cachedTrial(document)
+    const state = new Map<string, number>()
+    const breaks: number[] = []
+    for (let i = 0; i < trace.length; i++) {
+      if (trace.kind(i) < CHANGE) continue
+      const key = `${trace.entity(i)} ${trace.kind(i)}`
+      if (state.has(key) && !Object.is(trace.a(i), state.get(key))) breaks.push(i)
+      state.set(key, trace.b(i))
+    }
+    expect(breaks).toEqual([])
+  })
+}
+
+export function testUntouchedPast(document) {
   test('is untouched before an intervention', () => {
     const { trace, setup } = cachedTrial(document)
     const time = trace.time(Math.floor(trace.length / 2))
@@ -268,18 +283,5 @@ export function testStory(document) {
       })
       expect(firstDifference(changed.trace, trace, time)).toBeNull()
     }
-  })
-
-  test('can be played back: every change undoes the one before', () => {
-    const { trace } = cachedTrial(document)
-    const state = new Map<string, number>()
-    const breaks: number[] = []
-    for (let i = 0; i < trace.length; i++) {
-      if (trace.kind(i) < CHANGE) continue
-      const key = `${trace.entity(i)} ${trace.kind(i)}`
-      if (state.has(key) && !Object.is(trace.a(i), state.get(key))) breaks.push(i)
-      state.set(key, trace.b(i))
-    }
-    expect(breaks).toEqual([])
   })
 }

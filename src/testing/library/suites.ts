@@ -44,8 +44,8 @@ import {
   testSandboxSessions,
 } from './sandbox-tests.ts'
 import { testSteadySandbox, testSteadySteps } from './steadiness-tests.ts'
-import { testStory } from './story-tests.ts'
-import { testVerification } from './verification-tests.ts'
+import { testStory, testUntouchedPast } from './story-tests.ts'
+import { testGuidedSearch, testVerification } from './verification-tests.ts'
 import { testWarnings } from './warning-tests.ts'
 import { testWords } from './words-tests.ts'
 
@@ -100,6 +100,8 @@ const LESSON_WALKS: readonly Suite[] = [
   testExplanations,
   testPhonePictures,
   testWords,
+  testGuidedSearch,
+  testUntouchedPast,
 ]
 
 /** These try shared code with further faults, actions and frames, which no other suite needs. */
