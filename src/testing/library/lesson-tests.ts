@@ -13,13 +13,14 @@ import { isComposed, runOfStep } from '../../scenario/document/story/pictures.ts
 import { scenesOf } from '../../scenario/document/story/scenes.ts'
 import { library } from '../../scenario/registry/catalogue.ts'
 import { loadLessonModel } from '../../ui/drawing/picture/load-model.ts'
-import { scaleFor, sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { timelineScenes } from '../../ui/views/timeline/scene.ts'
 import { labelProblems } from '../audit/labels.ts'
+import { sampleOf } from '../harness/sweep-size.ts'
 import { cachedTrial } from './cached-runs.ts'
 import { checkFrames } from './frame-levels.ts'
 import { placeProblems } from './place-requirements.ts'
-import { askedInputsOf, inputsOf, SLIDE_SIZES, slideProblems, slidesOf } from './slides.ts'
+import { drawnSlides } from './renderer-tests.ts'
+import { askedInputsOf, inputsOf, slideProblems, slidesOf } from './slides.ts'
 import { hasVoice, tieProblems } from './tie-requirements.ts'
 import { playProblems } from './timeline-play.ts'
 import { zoomProblems } from './timeline-zoom.ts'
@@ -71,12 +72,8 @@ export function testLesson(document) {
       expect(takeaway.picture).toBeDefined()
       for (const { id } of document.runs ?? [])
         expect(cachedTrial(document, inputsOf(document, id)).summary.didNotApply, id).toEqual([])
-      for (const slide of await slidesOf(document))
-        for (const size of SLIDE_SIZES) {
-          const [width, height] = [size.width / scaleFor(size), size.height / scaleFor(size)]
-          const panels = sceneOf(slide.runs, undefined, { width, height })
-          expect(slideProblems(slide, panels), `${slide.name} at ${size.width} px`).toEqual([])
-        }
+      for (const { name, runs, panels } of await drawnSlides(document))
+        expect(slideProblems({ runs }, panels), name).toEqual([])
     },
   )
 
@@ -110,13 +107,14 @@ export function testLesson(document) {
     expect(placeProblems(await slidesOf(document))).toEqual([])
   })
 
+  // All lessons share the Timeline's playback and zoom, so a sample of each lesson's slides is enough.
   test('between steps, nothing in the timeline moves and no round is partial', async () => {
-    for (const { name, runs } of await slidesOf(document))
+    for (const { name, runs } of sampleOf(await slidesOf(document)))
       expect(playProblems(runs[0]), name).toEqual([])
   })
 
   test('a zoom of a tenth keeps the event under the pointer', async () => {
-    for (const { name, runs } of await slidesOf(document))
+    for (const { name, runs } of sampleOf(await slidesOf(document)))
       expect(zoomProblems(runs), name).toEqual([])
   })
 

@@ -6,6 +6,7 @@ import { distanceTo, Sketch } from '../../ui/drawing/picture/sketch.ts'
 import { routeUpTo } from '../../ui/drawing/picture/stage/routes.ts'
 import { pointsOf } from '../audit/labels.ts'
 import { appliedFaults } from '../runs/applied-faults.ts'
+import { cacheForRun } from './cached-runs.ts'
 import { diagramsOf } from './drawn-diagram.ts'
 import { labelsAvoidOtherArrows, legibilityProblems } from './legibility-requirements.ts'
 import { sampledRuns } from './sampled-runs.ts'
@@ -119,26 +120,34 @@ const REQUIREMENTS = {
   timing: (picture) => untruthsOf(diagramOf(picture)),
 }
 
-export function testRenderer(document) {
-  test('no slide misstates who sent a message, or when, and none hides a label', async () => {
-    const violations = (await slidesOf(document)).flatMap(({ name, runs }) =>
-      SLIDE_SIZES.flatMap((size) => {
+/** Each slide at each size. The tests share these drawings. */
+export const drawnSlides = (document) =>
+  cacheForRun(document, {}, 'drawn slides', async () =>
+    (await slidesOf(document)).flatMap(({ name, runs }) =>
+      SLIDE_SIZES.map((size) => {
         const [width, height] = [size.width / scaleFor(size), size.height / scaleFor(size)]
         const panels = sceneOf(runs, undefined, { width, height })
-        // A protocol's broadcast is a separate message to each node.
-        const forks = runs[0].model.setup.protocol ? [] : panels.flatMap(multicastsFork)
-        const floating = panels.flatMap(stoppedLabelsAreNear)
-        const diagrams = diagramsOf(runs, panels)
-        const illegible = [
-          ...legibilityProblems(panels, diagrams),
-          ...panels.flatMap(labelsAvoidOtherArrows),
-        ]
-        const waits = [...diagrams.flatMap(waitsAreNamed), ...diagrams.flatMap(timeoutsHaveWaits)]
-        return [...diagrams.flatMap(untruthsOf), ...waits, ...forks, ...floating, ...illegible].map(
-          (wrong) => `${wrong} (${name} at ${size.width} px)`,
-        )
+        return { name: `${name} at ${size.width} px`, runs, panels }
       }),
-    )
+    ),
+  )
+
+export function testRenderer(document) {
+  test('no slide misstates who sent a message, or when, and none hides a label', async () => {
+    const violations = (await drawnSlides(document)).flatMap(({ name, runs, panels }) => {
+      // A protocol's broadcast is a separate message to each node.
+      const forks = runs[0].model.setup.protocol ? [] : panels.flatMap(multicastsFork)
+      const floating = panels.flatMap(stoppedLabelsAreNear)
+      const diagrams = diagramsOf(runs, panels)
+      const illegible = [
+        ...legibilityProblems(panels, diagrams),
+        ...panels.flatMap(labelsAvoidOtherArrows),
+      ]
+      const waits = [...diagrams.flatMap(waitsAreNamed), ...diagrams.flatMap(timeoutsHaveWaits)]
+      return [...diagrams.flatMap(untruthsOf), ...waits, ...forks, ...floating, ...illegible].map(
+        (wrong) => `${wrong} (${name})`,
+      )
+    })
     expect(violations).toEqual([])
   })
 }
