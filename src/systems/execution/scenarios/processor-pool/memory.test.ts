@@ -10,9 +10,11 @@ type ParameterValues = Readonly<Record<string, ParameterValue>>
 const SEEDS = [1, 2, 3, 4]
 const run = (parameters: ParameterValues, seed: number) =>
   trial(processorPool, { parameters, seed }, 'summaries', { checks: true, derived: false })
+/** Metrics need neither records nor checks, which take much of a run's time. */
+const metricsOf = (parameters: ParameterValues, seed: number) =>
+  trial(processorPool, { parameters, seed }, 'nothing', { derived: false }).summary.metrics
 const mean = (parameters: ParameterValues, metric: string): number =>
-  SEEDS.reduce((sum, seed) => sum + Number(run(parameters, seed).summary.metrics[metric]), 0) /
-  SEEDS.length
+  SEEDS.reduce((sum, seed) => sum + Number(metricsOf(parameters, seed)[metric]), 0) / SEEDS.length
 
 /** Jobs so few and short that most find all processors idle. */
 const LIGHT = { users: 4, pool: 8, jobsPerMinute: 6, jobSeconds: 1 }
@@ -66,7 +68,7 @@ describe('a full processor', () => {
       // Two in memory, and who was sent by news of a second ago.
       expect(Number(summary.metrics.jobsOnBusiestHost)).toBeLessThanOrEqual(7)
       expect(summary.violations).toEqual([])
-      const roomy = run({ ...busy, memoryKB: 16_384 }, seed).summary.metrics
+      const roomy = metricsOf({ ...busy, memoryKB: 16_384 }, seed)
       expect(roomy.jobsRefused).toBe(0)
       expect(Number(roomy.jobsOnBusiestHost)).toBeGreaterThan(10)
     }

@@ -10,6 +10,9 @@ import { processorPool } from './document.ts'
 type ParameterValues = Readonly<Record<string, ParameterValue>>
 const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
   trial(processorPool, { parameters, ...rest }, 'nothing', { checks: true, derived: false }).summary
+/** Metrics need no checks, which take much of a run's time. */
+const metricsOf = (parameters: ParameterValues, seed: number) =>
+  trial(processorPool, { parameters, seed }, 'nothing', { derived: false }).summary.metrics
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, each) => sum + each, 0) / values.length
 const over = (
@@ -17,21 +20,14 @@ const over = (
   metric: string,
   seeds = sweepSize({ tiers: 2, full: 6 }),
 ): number =>
-  mean(
-    Array.from({ length: seeds }, (_, i) =>
-      Number(run(parameters, { seed: i + 1 }).metrics[metric]),
-    ),
-  )
+  mean(Array.from({ length: seeds }, (_, i) => Number(metricsOf(parameters, i + 1)[metric])))
 
 /** Jobs of a second, so that an hour and a half is as long as many hours of longer ones; programs need no loading. */
 const SHORT = { jobSeconds: 1, jobsPerMinute: 40, users: 4, pool: 4, textKB: 0, minutes: 90 }
 function responseOf(parameters: ParameterValues): number {
-  const seconds = seedsUpTo(sweepSize({ tiers: 1, full: 2 })).map((seed) => {
-    const inputs = { parameters: { ...SHORT, ...parameters }, seed }
-    return Number(
-      trial(processorPool, inputs, 'nothing', { derived: false }).summary.metrics.responseSeconds,
-    )
-  })
+  const seconds = seedsUpTo(sweepSize({ tiers: 1, full: 2 })).map((seed) =>
+    Number(metricsOf({ ...SHORT, ...parameters }, seed).responseSeconds),
+  )
   return mean(seconds)
 }
 

@@ -12,8 +12,11 @@ import { fileServerCache } from './document.ts'
 type ParameterValues = Readonly<Record<string, ParameterValue>>
 const run = (parameters: ParameterValues = {}, rest: Partial<RunInputs> = {}) =>
   trial(fileServerCache, { parameters, ...rest }, 'summaries')
+/** A metric needs neither records nor checks, which take much of a run's time. */
 const metric = (name: string, parameters: ParameterValues = {}) =>
-  Number(run(parameters).summary.metrics[name])
+  Number(
+    trial(fileServerCache, { parameters }, 'nothing', { derived: false }).summary.metrics[name],
+  )
 const broken = ({ summary }: Trial) => [...new Set(summary.violations.map(({ check }) => check))]
 
 describe('the cache', () => {
