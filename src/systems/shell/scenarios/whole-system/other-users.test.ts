@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
 import { loadSentence } from '../../../../analysis/sandbox/recent-load.ts'
 import { userRowAt } from '../../../../analysis/sandbox/user-rows.ts'
+import { parseActions } from '../../../../many-runs/text/results/answer-steps.ts'
+import { readyNs } from '../../../../scenario/document/by-hand.ts'
+import { defaultInputs } from '../../../../scenario/document/default-inputs.ts'
 import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 import { testPage } from '../../../../testing/page/page.ts'
+import { trial } from '../../../../testing/runs/trial.ts'
 import { pageAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { at, session, typed } from '../../../../testing/shell/session.ts'
-import { lessonModelOf } from '../../../../ui/drawing/picture/load-model.ts'
+import { lessonModelOf, loadLessonModel } from '../../../../ui/drawing/picture/load-model.ts'
 import { setOtherUsers } from '../../../../ui/store/changes/parameter-actions.ts'
 import { columnQuestions, otherUsersQuestions } from '../../../../ui/store/modes/sandbox-answer.ts'
 import { wholeSystem } from './document.ts'
@@ -14,7 +18,20 @@ import { SHARED_STEP, SHARING_QUESTIONS } from './other-users.ts'
 const [POOL, MAJORITY, LOCK] = SHARING_QUESTIONS
 const SECOND = 1e9
 
-const answerTo = async ({ steps, values }) => (await pageAfter(wholeSystem, steps, values)).state()
+/** For an answer whose steps wait for no event. The page, in which library.test.ts plays it, simulates again after each step. */
+function inputsOf({ steps, values }) {
+  const inputs = {
+    ...defaultInputs(wholeSystem),
+    parameters: { ...wholeSystem.sessionParameters, ...values },
+    interventions: [typed(0, '')],
+  }
+  let ns = readyNs(wholeSystem, inputs)
+  for (const step of steps) {
+    ns += step.afterMs * 1e6
+    if (step.do) inputs.interventions.push(...parseActions(step.do, ns))
+  }
+  return inputs
+}
 
 /** The other users' commands up to `seconds`. */
 function commandsOf({ parameters, interventions }, seconds) {
@@ -23,7 +40,8 @@ function commandsOf({ parameters, interventions }, seconds) {
 }
 
 test('the answer about the pool quotes three runs, and only the last fills its pool', async () => {
-  const { inputs, run } = await answerTo(POOL)
+  const inputs = inputsOf(POOL)
+  const run = { ...trial(wholeSystem, inputs), inputs }
   const [eight, four] = [8, 4].map(
     (pool) => session(inputs.interventions, { ...inputs.parameters, pool }).summary.metrics,
   )
@@ -32,11 +50,11 @@ test('the answer about the pool quotes three runs, and only the last fills its p
   )
   expect(POOL.answer).toContain(`${a} s on eight, ${b} s on four and, here, ${c} s on two`)
   expect(four.poolBusyPercent).toBeLessThan(60)
-  expect(loadSentence(lessonModelOf(run), 24)).toMatch(/pool (8[5-9]|9\d)\s%/)
+  expect(loadSentence(await loadLessonModel(run), 24)).toMatch(/pool (8[5-9]|9\d)\s%/)
 })
 
-test('every user works on without F1, and without F2 only a command that needs no file succeeds', async () => {
-  const { inputs } = await answerTo(MAJORITY)
+test('every user works on without F1, and without F2 only a command that needs no file succeeds', () => {
+  const inputs = inputsOf(MAJORITY)
   const [first, second] = inputs.interventions.slice(1).map(({ time }) => time)
   const commands = commandsOf(inputs, 35)
   const between = commands.filter(({ end }) => first < end && end < second)
@@ -48,7 +66,7 @@ test('every user works on without F1, and without F2 only a command that needs n
 })
 
 test('W2’s crash fails only appends to the shared file, and only until W2 is back', async () => {
-  const { inputs, cursor } = await answerTo(LOCK)
+  const { inputs, cursor } = (await pageAfter(wholeSystem, LOCK.steps, LOCK.values)).state()
   const reboot = at(cursor.time / SECOND, 'reboot', 'W2')
   const interventions = [...inputs.interventions, reboot, typed(35, 'echo W1 >> /tmp/log')]
   const { commands } = session(interventions, inputs.parameters, { horizonNs: 37 * SECOND })
