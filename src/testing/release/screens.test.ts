@@ -1,10 +1,12 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, onTestFinished, test } from 'vitest'
+import { groupBy } from '../../base/group-by.ts'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { lessonModelOf } from '../../ui/drawing/picture/load-model.ts'
 import { NotesPane } from '../../ui/lesson/story/notes-pane.tsx'
 import { selectPath, usePath } from '../../ui/site/gallery/path.ts'
+import type { AppState } from '../../ui/store/app-state.ts'
 import { StoreContext } from '../../ui/store/context.ts'
 import { readLink } from '../../ui/store/links/link.ts'
 import { testPage } from '../page/page.ts'
@@ -12,31 +14,53 @@ import { corpus, findMissing } from './corpus.ts'
 import { comparisonOf, drawnIn, factsOf, stateAt, timelineFactsOf, viewOf } from './screen-facts.ts'
 import { openFile } from './sections.ts'
 
-test.for(corpus('screens'))('the link of $release to $name opens that screen', async (entry) => {
-  const state = await stateAt(entry.link)
+function expectScreen(state: AppState, entry): void {
   const { topic, ...facts } = entry.facts
-  expect(factsOf(state), entry.link).toMatchObject(facts)
-  if (topic) expect(state.inside, entry.link).toBe(lessonModelOf(state.run).levels.ofTopic(topic))
-  if (entry.drawn) expect(findMissing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
-})
+  expect(factsOf(state), entry.where).toMatchObject(facts)
+  if (topic) expect(state.inside, entry.where).toBe(lessonModelOf(state.run).levels.ofTopic(topic))
+  if (entry.drawn) expect(findMissing(entry.drawn, drawnIn(state)), entry.where).toEqual([])
+}
 
-test.for(corpus('views'))('the link of $release to $name opens it', async (entry) => {
-  expect(viewOf(await stateAt(entry.link)), entry.link).toMatchObject(entry.facts)
-})
+function expectView(state: AppState, entry): void {
+  expect(viewOf(state), entry.where).toMatchObject(entry.facts)
+}
 
-test.for(corpus('comparisons'))('the link of $release to $name keeps its runs', async (entry) => {
-  const state = await stateAt(entry.link)
+function expectRuns(state: AppState, entry): void {
   const { pane, plots } = entry.facts
   const kept = state.document.revision > entry.revision ? { pane, plots } : entry.facts
-  expect(comparisonOf(state), entry.link).toMatchObject(kept)
-})
+  expect(comparisonOf(state), entry.where).toMatchObject(kept)
+}
 
-test.for(corpus('timelines'))('the link of $release to $name keeps its chart', async (entry) => {
-  const state = await stateAt(entry.link)
+function expectChart(state: AppState, entry): void {
   const { facts, runs } = timelineFactsOf(state)
-  expect(facts, entry.link).toMatchObject(entry.facts)
-  expect(findMissing(entry.drawn, drawnIn(state)), entry.link).toEqual([])
-  if (state.document.revision === entry.revision) expect(runs, entry.link).toEqual(entry.runs)
+  expect(facts, entry.where).toMatchObject(entry.facts)
+  expect(findMissing(entry.drawn, drawnIn(state)), entry.where).toEqual([])
+  if (state.document.revision === entry.revision) expect(runs, entry.where).toEqual(entry.runs)
+}
+
+const checked = (name: string, check: typeof expectScreen) =>
+  corpus(name).map((entry) => ({
+    ...entry,
+    check,
+    where: `${name} of ${entry.release}: ${entry.link}`,
+  }))
+
+const entries = [
+  ...checked('screens', expectScreen),
+  ...checked('views', expectView),
+  ...checked('comparisons', expectRuns),
+  ...checked('timelines', expectChart),
+]
+
+// Several releases recorded different facts of one link, which is opened once for all of them.
+// Sorting puts the links to one run side by side, so that they find it in the cache.
+const links = [...groupBy(entries, ({ link }) => link)]
+  .sort(([a], [b]) => (a < b ? -1 : 1))
+  .map(([, its]) => ({ ...its[0], its }))
+
+test.for(links)('the link of $release to $name opens that screen', async ({ link, its }) => {
+  const state = await stateAt(link)
+  for (const entry of its) entry.check(state, entry)
 })
 
 test.for(corpus('course'))(

@@ -1,5 +1,6 @@
 // What a release left in the browser's storage is read back.
 import { afterEach, expect, test, vi } from 'vitest'
+import { groupBy } from '../../base/group-by.ts'
 import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { knownNames } from '../../scenario/runner/known.ts'
@@ -33,19 +34,26 @@ test.each(corpus('preferences'))('the preferences of $release are restored: $sta
   expect(readPreference('public-address')).toBe(entry.publicAddress ?? null)
 })
 
-test.each(corpus('sandboxes'))(
-  'the Sandbox that $release kept opens whole: $name',
-  async (entry) => {
-    restore(entry)
-    const state = await keptSandboxAfter(entry.link)
-    expect(factsOf(state)).toMatchObject(entry.facts)
-    expect(findMissing(entry.drawn, drawnIn(state))).toEqual([])
+// Several releases recorded different facts of one stored session, which is opened once for all of them.
+// Sorting puts the sessions of one lesson side by side, so that they find its runs in the cache.
+const sessionOf = ({ link, localStorage, sessionStorage }): string =>
+  JSON.stringify([link, localStorage, sessionStorage])
+const sandboxes = [...groupBy(corpus('sandboxes'), sessionOf)]
+  .sort(([a], [b]) => (a < b ? -1 : 1))
+  .map(([, entries]) => ({ ...entries[0], entries }))
+
+test.each(sandboxes)('the Sandbox that $release kept opens whole: $name', async (stored) => {
+  restore(stored)
+  const state = await keptSandboxAfter(stored.link)
+  for (const entry of stored.entries) {
+    expect(factsOf(state), entry.release).toMatchObject(entry.facts)
+    expect(findMissing(entry.drawn, drawnIn(state)), entry.release).toEqual([])
     // Only the sessions of 1.10.0 and later have their own link and their run's hash.
     for (const each of entry.address ? [state, await stateAt(entry.address)] : [])
       if (each.document.revision === entry.revision)
-        expect(recordsHash(each.run.summary.fingerprint)).toBe(entry.records)
-  },
-)
+        expect(recordsHash(each.run.summary.fingerprint), entry.release).toBe(entry.records)
+  }
+})
 
 test.each(corpus('work'))('drafts and lecture %# of $release open whole', async (entry) => {
   restore(entry)
