@@ -24,6 +24,8 @@ import { changesOf, TRUTHS } from './true-groups.ts'
 
 const SIZE = { width: 1000, height: 600 }
 const STATES = { tiers: 3, full: Number.POSITIVE_INFINITY }
+/** These have many or long runs, and a lesson that gets faults in every run has the same kind of group. */
+const TAKE_TURNS = ['whole-system', 'job-as-a-group', 'token-site']
 const lessons = Object.keys(TRUTHS).map(libraryDocument)
 
 async function modelOf(id: string, faults: string[] = [], parameters = {}): Promise<LessonModel> {
@@ -56,8 +58,9 @@ for (const document of lessons)
   }, async () => {
     const truth = TRUTHS[document.id]
     const unseen = newStates(truth)
+    const faults = { tiers: 1, takeTurns: TAKE_TURNS.includes(document.id) }
     let withGroups = 0
-    for await (const { name, model } of runsAndFaults(document, { tiers: 1 }, AFTERMATH_NS)) {
+    for await (const { name, model } of runsAndFaults(document, faults, AFTERMATH_NS)) {
       expect(
         groupProblems(model, truth, (all) => spreadCases(unseen(model, all), STATES, name)),
         name,

@@ -15,7 +15,7 @@ import {
   type RunInputs,
   withFault,
 } from '../../simulation/trace/run-inputs.ts'
-import { spreadCases } from '../harness/sweep-size.ts'
+import { spreadCases, sweepCases } from '../harness/sweep-size.ts'
 
 export interface TriedRun extends ExplainedRun {
   /** The lesson, its run and the added faults, as the command line takes them. */
@@ -48,17 +48,21 @@ function faultsOf(document: ScenarioDocument, { model, inputs }: ExplainedRun): 
 
 /**
  * `faults` says how many of each kind are added to each run. The runs come one at a time, because traces are large.
+ * With `takeTurns`, the tiers add faults to only a fifth of the runs.
  * With `aftermathNs`, a run with added faults ends at most that long after its last intervention.
  */
 export async function* runsAndFaults(
   document: ScenarioDocument,
-  faults: { readonly tiers: number; readonly full?: number },
+  faults: { readonly tiers: number; readonly full?: number; readonly takeTurns?: boolean },
   aftermathNs?: number,
 ): AsyncGenerator<TriedRun> {
   const sizes = { full: Number.POSITIVE_INFINITY, ...faults }
-  for (const [id, inputs] of ownRuns(document)) {
+  const runs = ownRuns(document)
+  const struck = new Map(faults.takeTurns ? sweepCases(runs) : runs)
+  for (const [id, inputs] of runs) {
     const run = await recordRun(document, inputs)
     yield { ...run, name: `${document.id} ${id}` }
+    if (!struck.has(id)) continue
     for (const [kind, all] of faultsOf(document, run).entries())
       for (const episode of spreadCases(all, sizes, `${id} ${kind}`)) {
         const name = [document.id, id, ...episode.map(interventionName)].join(' ')
