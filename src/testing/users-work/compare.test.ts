@@ -9,7 +9,7 @@ import { sceneOf } from '../../ui/drawing/picture/scene.ts'
 import { pictureRuns } from '../../ui/store/pictures/step-focus.ts'
 import { endOf, jump } from '../../ui/store/playback/lesson-playback.ts'
 import { spread } from '../case-sweep/results.ts'
-import { sweepSize } from '../harness/sweep-size.ts'
+import { sampleOf, sweepSize } from '../harness/sweep-size.ts'
 import { diagramsOf } from '../library/drawn-diagram.ts'
 import { testPage } from '../page/page.ts'
 import { USERS_WORK, usersDocument } from './users-work.ts'
@@ -62,7 +62,7 @@ test('after Earlier in either run, both pages end with the same message', async 
   }
 })
 
-test.each(USERS_WORK)(
+test.each(sampleOf(USERS_WORK))(
   'in $name, both pages are alike before the runs part, and neither reaches back afterwards',
   async ({ document }) => {
     let compared = 0
