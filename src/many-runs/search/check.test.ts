@@ -150,7 +150,9 @@ test('when a counterexample is too long for a link, the search goes on for one t
   const check = checkOf(fixture('many-faults.py'), { fault: 'loss' })
   const index = check.firstFailing(100)
   expect(check.attempt(index, 0).inputs.interventions).toHaveLength(LIMITS.actions + 1)
-  expect(words([check.attempt(index).inputs.interventions])).toMatch(/^\S+isolate\S+ \S+heal\S+$/)
+  // Shrinking the first failure uses up this many runs, so no other long one is shrunk.
+  const { inputs } = check.attempt(index, LIMITS.actions)
+  expect(words([inputs.interventions])).toMatch(/^\S+isolate\S+ \S+heal\S+$/)
 })
 
 describe('Kafka', { timeout: 60_000 }, () => {

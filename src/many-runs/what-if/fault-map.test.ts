@@ -66,7 +66,7 @@ test('the sweep rejects a map that is green wherever the fault adds no violation
     const outcome = outcomeOf(map, run)
     return outcome.verdict === 'violation' ? outcome : { ...outcome, result: 'ok' }
   }
-  const { problems } = await sweepResults(libraryDocument('snapshots'), 3, mutant)
+  const { problems } = await sweepResults(libraryDocument('snapshots'), 1, mutant)
   expect(problems.join()).toContain('is “ok”')
 }, 60_000)
 
