@@ -3,6 +3,10 @@
  * clients. They are no spies, because a spy would keep every listener, and with it the store and all its runs.
  */
 
+import { isDeepStrictEqual } from 'node:util'
+import { cached } from '../../base/cached.ts'
+import type { ScenarioDocument } from '../../scenario/document/document.ts'
+import { namedInputs } from '../../scenario/document/story/pictures.ts'
 import { requireWithinLimit } from '../../scenario/runner/record-limit.ts'
 import { runScenario } from '../../scenario/runner/run.ts'
 import { BadInput } from '../../simulation/engine/assert.ts'
@@ -12,6 +16,7 @@ import { answerTo } from '../../worker/text-requests.ts'
 import { fileCleanups } from '../harness/file-cleanups.ts'
 import { trackImport } from '../harness/pending-imports.ts'
 import { cachedDerivedMetrics, pageRecording } from '../library/cached-runs.ts'
+import type { Recording } from '../runs/trial.ts'
 
 /** The latest request of each client. */
 const requests = new Map<object, readonly [RunJob, RunListener]>()
@@ -43,9 +48,36 @@ export function installFakeClient(): void {
   fileCleanups.add(restoreClient)
 }
 
+/**
+ * A page simulates all of a lesson's named runs when it opens. Many files open these lessons, whose runs take long, so
+ * their named runs outlast a change of lesson and the end of a file.
+ */
+const OFTEN_OPENED = new Set([
+  'andrew-or-nfs',
+  'file-server-cache',
+  'leader-election',
+  'parallel-make',
+  'paxos',
+  'raft-election',
+  'raft-log',
+  'two-phase-commit',
+  'whole-system',
+])
+const namedRecordings = cached((_: ScenarioDocument) => new Map<string, Recording>())
+
+function recordingFor({ document, inputs, level }: RunJob): Recording {
+  const isKept = level === 'everything' && OFTEN_OPENED.has(document.id)
+  const named =
+    isKept && document.runs?.find(({ id }) => isDeepStrictEqual(namedInputs(document, id), inputs))
+  if (!named) return pageRecording(document, inputs, level)
+  return namedRecordings(document).getOrInsertComputed(named.id, () =>
+    pageRecording(document, inputs, level),
+  )
+}
+
 function serve(job: RunJob, listener: RunListener): void {
-  const { document, inputs, level, derived, isLimited } = job
-  const { setup, chunks, summary } = pageRecording(document, inputs, level)
+  const { document, inputs, derived, isLimited } = job
+  const { setup, chunks, summary } = recordingFor(job)
   if (isLimited) requireWithinLimit(summary)
   listener.setup?.(setup)
   for (const chunk of chunks) void listener.chunk?.(chunk)
