@@ -14,6 +14,7 @@ import { parallelMake } from '../../../systems/make/scenarios/parallel-make/docu
 import { fixtureDocument } from '../../../testing/fixtures/scenarios.ts'
 import { importsSettled } from '../../../testing/harness/pending-imports.ts'
 import { FakeBrowser } from '../../../testing/page/fake-browser.ts'
+import { installFakeClient, restoreClient } from '../../../testing/page/fake-client.ts'
 import { testPage } from '../../../testing/page/page.ts'
 import { trial } from '../../../testing/runs/trial.ts'
 import type { Store } from '../app-state.ts'
@@ -47,12 +48,15 @@ function playTo(time: number): void {
 let browser: FakeBrowser
 
 beforeEach(() => {
+  installFakeClient()
   vi.useFakeTimers()
   browser = new FakeBrowser(vi.stubGlobal)
   vi.stubGlobal('requestAnimationFrame', () => 0)
   store = createAppStore(fixtureDocument)
 })
 afterEach(() => {
+  // A later test would otherwise simulate the runs that this one has asked for, and one of them is huge.
+  restoreClient()
   vi.useRealTimers()
   vi.unstubAllGlobals()
 })
