@@ -139,14 +139,18 @@ async function laneOf(id, changes, machine) {
 
 const PARALLEL = { parameters: { fanOut: 'parallel' } }
 
+let triedLane: ReturnType<typeof laneOf> | undefined
+/** Several tests read this lane, which takes a run for each of its crashes. */
+const coordinatorsLane = () => (triedLane ??= laneOf('two-phase-commit', PARALLEL, 'C'))
+
 test('the coordinator’s band changes where its messages leave, and not where they arrive', async () => {
-  const { startOf, drawn } = await laneOf('two-phase-commit', PARALLEL, 'C')
+  const { startOf, drawn } = await coordinatorsLane()
   expect(startOf('blocks')).toBeCloseTo(drawn('PREPARE').x)
   expect(startOf('coordinator-after-commit')).toBeCloseTo(drawn('COMMIT').x)
 })
 
 test('the coordinator’s crash visibly blocks between its COMMIT record and its message', async () => {
-  const { startOf, drawn, diagram } = await laneOf('two-phase-commit', PARALLEL, 'C')
+  const { startOf, drawn, diagram } = await coordinatorsLane()
   const { x, y } = drawn('log COMMIT').box
   const { box } = diagram.sketch.shapes.find(({ box }) => box?.x === x && box.y === y)
   expect(startOf('coordinator-after-commit') - box.x - box.width).toBeGreaterThan(NUMBER_WIDTH)
@@ -204,7 +208,7 @@ test('a window without a case marks each instant that was tried, between that st
 })
 
 test('a written case holds for its whole window, which therefore has no marks', async () => {
-  const { bands } = await laneOf('two-phase-commit', PARALLEL, 'C')
+  const { bands } = await coordinatorsLane()
   expect(bands.flatMap(({ triedXs }) => triedXs)).toEqual([])
 })
 

@@ -1,10 +1,12 @@
 // The map in the store. Its runs are made in this process, as a worker would make them.
 
 import { expect, test } from 'vitest'
+import { cached } from '../../../base/cached.ts'
 import { triesAsShown } from '../../../many-runs/what-if/as-shown.ts'
 import { faultMapOf } from '../../../many-runs/what-if/fault-map.ts'
 import { lineText } from '../../../many-runs/what-if/results/window-list.ts'
 import { roundOf } from '../../../scenario/document/story/case-rounds.ts'
+import { runKey } from '../../../scenario/document/story/pictures.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { signLink } from '../../../sharing/links/signed.ts'
 import { HALF_SENT } from '../../../testing/fixtures/half-sent.ts'
@@ -30,13 +32,24 @@ import {
   showsMap,
 } from './what-if.ts'
 
-async function fill(page) {
-  const job = mapJobOf(page.state())
+async function tryAll(job) {
   const map = await faultMapOf(job.document, job.inputs, job.kind)
   const tryPoint = triesAsShown(map, job)
   const outcomes = new Map()
   for (const index of map.points.keys()) outcomes.set(index, await tryPoint(index))
-  page.store.setState({ faultMap: { points: map.points, outcomes, expected: null, failure: null } })
+  return { points: map.points, outcomes }
+}
+
+/** A map takes up to hundreds of runs, and several pages ask for the same one. */
+const mapsOf = cached(() => new Map())
+
+async function fill(page) {
+  const job = mapJobOf(page.state())
+  const { document, inputs, baseline, kind, showsCode } = job
+  const runs = [inputs, baseline].map((each) => each && runKey(document, each))
+  const key = JSON.stringify([runs, kind, showsCode])
+  const tried = await mapsOf(document).getOrInsertComputed(key, () => tryAll(job))
+  page.store.setState({ faultMap: { ...tried, expected: null, failure: null } })
 }
 
 async function opened(id, prepare) {
@@ -256,7 +269,7 @@ test('the presenter’s window follows the map’s cases, and tells a case that 
 })
 
 test('no case shows a number while the map fills in, because it may still change', async () => {
-  const { store, state } = await opened('two-phase-commit')
+  const { store, state } = await opened('paxos')
   const texts = () => [...mapLines(state()).map(lineText), cuesOf(state()).nextTitle]
   const finished = texts()
   for (const text of finished) expect(text).toMatch(/^\d+\. /)
