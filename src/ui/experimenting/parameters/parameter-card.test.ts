@@ -40,7 +40,7 @@ function cardOf(user: User, key: string, side?: Side) {
     await user.act((s) => s.setParameter(key, value))
     return finishedText()
   }
-  return { curve, finishedText, textAt }
+  return { runs, curve, finishedText, textAt }
 }
 
 const atPacketSize = (): Promise<User> =>
@@ -292,7 +292,14 @@ async function sliderText(lesson: string, step: string, value: number): Promise<
   const { metrics, story } = user.state().document
   const { slider } = story.find(({ id }) => id === step)
   const card = cardOf(user, slider.switch)
-  await card.textAt(value)
+  // As on the page, a slider has only the runs before and now.
+  card.runs.setPaused(true)
+  await user.act((s) => s.setParameter(slider.switch, value))
+  const hasBothRuns = async () => {
+    await user.act(() => undefined)
+    return card.curve().run === user.state().run && card.curve().before
+  }
+  await vi.waitUntil(hasBothRuns, { interval: 5, timeout: 60_000 })
   const metric = metrics.find(({ name }) => name === slider.metric)
   return user.text(SliderResult, { curve: card.curve(), metric })
 }

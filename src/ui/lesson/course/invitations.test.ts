@@ -111,6 +111,8 @@ test.for(SHORT_COURSE.lessons)(
           tried.has(suggestion)
         )
           continue
+        // A scene has no plan, and finding that out would simulate the run of every step again.
+        if ('scene' in suggestion) continue
         const offer = { ...lesson, story: [{ ...step, suggestions: [suggestion] }] }
         for (const { baseline, inputs, picture } of await suggestedPlans(offer)) {
           tried.add(suggestion)

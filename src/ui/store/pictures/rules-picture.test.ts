@@ -1,6 +1,6 @@
 // The Rules tab: what it draws, when it gives way, and how it is stepped through.
 
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { library, libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { ownCopy } from '../../../sharing/links/own-copy.ts'
 import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'
@@ -76,11 +76,9 @@ test.each(['two-phase-commit', 'paxos', 'lost-reply'])(
   },
 )
 
-const lessons = library.filter(({ rules }) => rules)
-
-test.each(lessons)(
-  'in Present, the rules of $id are as large as the Diagram’s labels',
-  async (lesson) => {
+// A lesson's tests follow each other, because only the latest lesson's runs are cached.
+describe.for(library.filter(({ rules }) => rules))('$id', (lesson) => {
+  test('in Present, the rules are as large as the Diagram’s labels', async () => {
     // An author may give the labels of a crowded Diagram a smaller type.
     const labels = Math.max(ROOMY.size, lesson.byHand?.layout?.typeSize ?? LARGE.size)
     const type = () => {
@@ -95,8 +93,19 @@ test.each(lessons)(
     expect(type(), 'under “In this simulation”').toBeGreaterThanOrEqual(labels)
     await act((s) => s.visit('sandbox'))
     expect(type(), 'in the Sandbox').toBeGreaterThanOrEqual(labels)
-  },
-)
+  })
+
+  test('a slide explains its italics', async () => {
+    for (const { id } of lesson.story.filter(({ figures }) => figures?.includes(RULES_FIGURE))) {
+      await open(lesson, { page: { step: id } })
+      const italics = rulesPanel(PROJECTOR).sketch.shapes.filter(({ spans }) => spans?.[0].isItalic)
+      expect(
+        italics.some(({ passage }) => passage.id === 'key'),
+        id,
+      ).toBe(italics.length > 0)
+    }
+  })
+})
 
 test('the arrow keys go from rule to rule, and no sentence moves', async () => {
   await open(libraryDocument('two-phase-commit'), { page: { step: 'rules' }, tab: 'rules' })
@@ -173,17 +182,3 @@ test('edited code has no rules, and no step that shows them', () => {
   expect(document.rules).toBeUndefined()
   expect(document.story.map(({ id }) => id)).not.toContain('rules')
 })
-
-test.for(library.filter(({ rules }) => rules))(
-  '$id explains its italics on a slide',
-  async (lesson) => {
-    for (const { id } of lesson.story.filter(({ figures }) => figures?.includes(RULES_FIGURE))) {
-      await open(lesson, { page: { step: id } })
-      const italics = rulesPanel(PROJECTOR).sketch.shapes.filter(({ spans }) => spans?.[0].isItalic)
-      expect(
-        italics.some(({ passage }) => passage.id === 'key'),
-        id,
-      ).toBe(italics.length > 0)
-    }
-  },
-)

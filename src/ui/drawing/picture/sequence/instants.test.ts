@@ -1,9 +1,10 @@
 // Bars, marks and arrows begin and end where their events do.
 import { expect, test } from 'vitest'
+import { stepPicture } from '../../../../scenario/document/story/pictures.ts'
 import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'
 import { footnotesOf } from '../../../../testing/audit/evidence.ts'
 import { diagramsOf } from '../../../../testing/library/drawn-diagram.ts'
-import { slidesOf } from '../../../../testing/library/slides.ts'
+import { slideOf as slideOfPicture, slidesOf } from '../../../../testing/library/slides.ts'
 import { sceneOf } from '../scene.ts'
 import { along, boxAround, overlap } from '../sketch.ts'
 import { xAtTime } from './time-axis.ts'
@@ -13,8 +14,16 @@ import { writeBoxOf } from './writes.ts'
 /** A teacher's step names no waits, so its pauses are shaded. */
 const WITH_BANDS = { waits: undefined }
 
+/** A step's slide needs none of the lesson's other runs. */
+async function findSlide(id: string, name: string) {
+  const document = libraryDocument(id)
+  const step = document.story.find((each) => each.id === name)
+  if (!step) return (await slidesOf(document)).find((each) => each.name === name)
+  return slideOfPicture(document, { name, title: '', text: '' }, stepPicture(document, step))
+}
+
 async function slideOf(id: string, name: string, changes = {}) {
-  const slide = (await slidesOf(libraryDocument(id))).find((each) => each.name === name)
+  const slide = await findSlide(id, name)
   const runs = slide.runs.map((run) => ({ ...run, step: { ...run.step, ...changes } }))
   const panels = sceneOf(runs, undefined, { width: 870, height: 591 })
   const diagrams = diagramsOf(runs, panels)
@@ -141,9 +150,7 @@ test('the notes say that the bars of forced writes are not to scale', async () =
 
 test('a chart has no cursor before its axis begins', async () => {
   const cursorsIn = async (name: string) => {
-    const { runs } = (await slidesOf(libraryDocument('reply-implosion'))).find(
-      (each) => each.name === name,
-    )
+    const { runs } = await findSlide('reply-implosion', name)
     const { shapes } = sceneOf(runs, undefined, { width: 870, height: 591 }).at(-1).sketch
     return shapes.filter(({ d, stroke, weight }) => d && stroke === 'ink' && weight === 2).length
   }
