@@ -45,7 +45,7 @@ import {
 } from './sandbox-tests.ts'
 import { testSteadySandbox, testSteadySteps } from './steadiness-tests.ts'
 import { testStory, testUntouchedPast } from './story-tests.ts'
-import { testGuidedSearch, testVerification } from './verification-tests.ts'
+import { testVerification } from './verification-tests.ts'
 import { testWarnings } from './warning-tests.ts'
 import { testWords } from './words-tests.ts'
 
@@ -100,7 +100,6 @@ const LESSON_WALKS: readonly Suite[] = [
   testExplanations,
   testPhonePictures,
   testWords,
-  testGuidedSearch,
   testUntouchedPast,
 ]
 

@@ -52,11 +52,7 @@ export function testVerification(document, { mutants }) {
       expect(failed).toEqual([])
       expect(Object.keys(hits), 'the faults that took effect').not.toEqual([])
     })
-}
 
-export function testGuidedSearch(document) {
-  // A protocol gets Check instead.
-  if (document.protocol) return
   test('has no unexplained violation under arbitrary faults', () => {
     const { unexplained, faultyRuns } = searchGuided(document, { from: 1, count: GUIDED_RUNS })
     expect(unexplained).toEqual([])
