@@ -12,10 +12,10 @@ import { LibraryFirst } from './test-order.ts'
 const MOCKS_MODULES = /\bvi\.(mock|doMock|resetModules)\b/
 /**
  * Tests that change globals, or are marked `@isolated`, run alone. The others share loaded modules, which halves their time.
- * A spy on a method needs no isolation, because Vitest removes it after each file.
+ * A spy needs no isolation, because Vitest removes it after each file.
  */
 const NEEDS_ISOLATION =
-  /\bvi\.(?!fn\b|waitFor\b|spyOn\(\w+\.prototype|restoreAllMocks)|\bglobalThis\b(?!\.\w+ \?\?=)|PROGRAMS as Map|@isolated/
+  /\bvi\.(?!(fn|waitFor|waitUntil|spyOn|restoreAllMocks)\b)|\bglobalThis\b(?!\.\w+ \?\?=)|PROGRAMS as Map|@isolated/
 
 /** Tests run much code briefly, so that V8's optimiser and collector would otherwise take half of the processor time. */
 const ENGINE_FLAGS = ['--min-semi-space-size=64', '--max-inlined-bytecode-size-cumulative=150']
