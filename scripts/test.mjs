@@ -10,6 +10,7 @@ import { changedFiles, testsFor } from './lib/changed.mjs'
 import { cache, ensureInstalled, root, toolCommand } from './lib/project.mjs'
 import { browserReport, failureList, timeTable } from './lib/reports.mjs'
 import { GROUPS, runStages } from './lib/stages.mjs'
+import { outgrownFiles } from './lib/tiers.mjs'
 
 const SLOWEST_SHOWN = 3
 /** Windows limits the length of a command. */
@@ -113,7 +114,7 @@ function printTimes() {
 }
 
 /**
- * Linting everything takes a minute, which the slow tier spends. The fast tier lints what has changed since main's previous commit.
+ * Linting everything would double the time of the first stages, so the slow tier does it. The fast tier lints what has changed since main's previous commit.
  * @returns {string[] | null} null for every file
  */
 function latelyChanged() {
@@ -239,5 +240,6 @@ if (failedStages.length > 0) {
 }
 if (totalFile) writeFileSync(totalFile, JSON.stringify(total))
 if (total.times.length > SLOWEST_SHOWN) printTimes()
+if (isFastTier) for (const sentence of outgrownFiles(total.times)) console.log(sentence)
 if (total.failures.length > 0) console.log(`\n— failures\n${failureList(total.failures)}\n`)
 console.log(`${total.passed} passed, ${total.failed} failed`)

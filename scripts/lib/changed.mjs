@@ -21,11 +21,7 @@ const BY_SCENARIO = [
   'e2e/lessons/library.spec.ts',
 ]
 /** These walk the library too, but they run whole if they use an affected scenario as an example. */
-const WALKS = [
-  'src/many-runs/search/work.test.ts',
-  'src/testing/release/default-runs.test.ts',
-  'src/testing/release/step-ids.test.ts',
-]
+const WALKS = ['src/many-runs/search/work.test.ts', 'src/testing/release/step-ids.test.ts']
 /** A file that samples the lessons is such a walk too. */
 const SAMPLES_LESSONS = /\bsampleOfLessons\(|\bsweepCases\(library\)/
 const IN_LESSON = /^src\/systems\/[^/]+\/scenarios\/([^/]+)\//

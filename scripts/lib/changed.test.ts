@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { testsFor } from './changed.mjs'
 import { readSources } from './file-graph.mjs'

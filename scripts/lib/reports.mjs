@@ -1,6 +1,6 @@
 // Summarises a run of the tests: what failed, and the time of each file.
 
-/** @typedef {{ file: string, ms: number }} FileTime */
+/** @typedef {{ file: string, ms: number, testsMs?: number }} FileTime A unit test also has its time without its imports. */
 /** @typedef {{ duration: number, errors: { message?: string }[] }} Result */
 /** @typedef {{ title: string, file: string, ok: boolean, tests: { results: Result[] }[] }} Spec */
 /** @typedef {{ file: string, suites?: Suite[], specs: Spec[] }} Suite */

@@ -1,3 +1,4 @@
+// @slow
 // A fresh machine: the version of Node, half an install, the bundled commands, and line ends.
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

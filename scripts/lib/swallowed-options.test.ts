@@ -1,3 +1,4 @@
+// @slow
 // Without `--`, npm keeps a script's options for itself. The script must not then run without them.
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'

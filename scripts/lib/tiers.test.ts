@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { QUICK, runsFile, SLOW, unitTestFiles } from './tiers.mjs'
+import { LAYERS } from '../../src/testing/source/allowed-imports.ts'
+import { outgrownFiles, runsFile, unitTestFiles } from './tiers.mjs'
 
 const tests = unitTestFiles()
 
@@ -11,19 +12,24 @@ function filesOf(tier) {
   return files
 }
 
-test('every listed path leads to a test', () => {
-  expect(
-    [...SLOW, ...QUICK].filter((start) => !tests.some((file) => file.startsWith(start))),
-  ).toEqual([])
-})
+const [fast, slow] = ['fast', 'slow'].map(filesOf)
 
 test('every test is in exactly one tier', () => {
-  expect([...filesOf('fast'), ...filesOf('slow')].sort()).toEqual(tests.toSorted())
+  expect([...fast, ...slow].sort()).toEqual(tests.toSorted())
 })
 
-test.each(['src/explanation/', 'src/many-runs/search/', 'src/ui/store/'])(
-  'the fast tier has a test of %s',
+test.each([...LAYERS, 'ui/store', 'ui/drawing', 'many-runs/search'])(
+  'the fast tier has a test of src/%s',
   (folder) => {
-    expect(filesOf('fast').filter((file) => file.startsWith(folder))).not.toEqual([])
+    expect(fast.filter((file) => file.startsWith(`src/${folder}/`))).not.toEqual([])
   },
 )
+
+test('a file is named for the time of its tests, and not for that of its imports', () => {
+  const times = [
+    { file: 'first.test.ts', ms: 6000, testsMs: 100 },
+    { file: 'grown.test.ts', ms: 4100, testsMs: 4000 },
+    { file: 'e2e/page.spec.ts', ms: 9000 },
+  ]
+  expect(outgrownFiles(times)).toEqual([expect.stringMatching(/^grown.test.ts took .*@slow/)])
+})

@@ -1,3 +1,4 @@
+// @slow
 // The library as the development server and the build give it to the page.
 import {
   mkdirSync,

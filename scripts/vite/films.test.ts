@@ -1,3 +1,4 @@
+// @slow
 // The order in which the gallery's pictures are drawn, and when they are drawn again.
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'

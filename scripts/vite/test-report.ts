@@ -76,7 +76,7 @@ export default class TestReport implements Reporter {
       ],
       times: files.map((file) => {
         const { collectDuration, duration } = file.diagnostic()
-        return { file: inProject(file.moduleId), ms: collectDuration + duration }
+        return { file: inProject(file.moduleId), ms: collectDuration + duration, testsMs: duration }
       }),
     }
     writeFileSync(String(process.env.ONE_MACHINE_REPORT), JSON.stringify(report))

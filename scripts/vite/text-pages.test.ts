@@ -1,3 +1,4 @@
+// @slow
 // How the build, the development server and the package draw the pages of text. e2e/text-pages.spec.ts reads the built ones.
 // @isolated
 import { once } from 'node:events'

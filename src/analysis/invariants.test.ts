@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { listedInvariants } from '../explanation/listed-invariants.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Runs as a teacher may write them and the library has none: what is said of them must be true, too.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../scenario/document/document.ts'

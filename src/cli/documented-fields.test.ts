@@ -1,3 +1,4 @@
+// @slow
 // Scripts rely on the JSON fields that the manual names, so each of them must be printed.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,3 +1,4 @@
+// @slow
 // Files, links and options as people really save, paste and type them.
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'

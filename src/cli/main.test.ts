@@ -1,3 +1,4 @@
+// @slow
 // Bad input gets one line on standard error and exit code 2.
 import { expect, test } from 'vitest'
 import { command } from '../testing/runs/command.ts'

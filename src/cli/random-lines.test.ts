@@ -1,3 +1,4 @@
+// @slow
 // In random texts, a line acts on what it names alone, and a line without an effect says so. The oracle reads only the records.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../scenario/document/loading/load.ts'
 import bank from '../testing/fixtures/deposit-rules.json'

@@ -1,3 +1,4 @@
+// @slow
 // Every request goes to the server that this file starts on loopback.
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

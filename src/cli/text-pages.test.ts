@@ -1,3 +1,4 @@
+// @slow
 // A script that counts its runs stands in for the drawing here. scripts/vite/text-pages.test.ts uses the real one.
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { parseFault } from '../many-runs/search/mutants.ts'
 import { namedInputs } from '../scenario/document/story/pictures.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { runAndExplain } from '../cli/explain.ts'
 import { defaultInputs } from '../scenario/document/default-inputs.ts'

@@ -1,3 +1,4 @@
+// @slow
 // An explanation keeps two traces at most, however many faults its run has.
 import { afterEach, expect, test, vi } from 'vitest'
 import { runAndExplain } from '../cli/explain.ts'

@@ -1,3 +1,4 @@
+// @slow
 // What stands under a headline, and where its picture rests. Each screen also passes the audit.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../scenario/registry/catalogue.ts'

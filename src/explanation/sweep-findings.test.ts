@@ -1,3 +1,4 @@
+// @slow
 // Experiments in which `npm run sweep:experiments` has found a fault. Each must pass the whole audit.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A run with other users is continued in several ways. Each must give the page exactly the run from the start.
 import { beforeAll, expect, test, vi } from 'vitest'
 import { recordsOf } from '../analysis/lesson/records.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest'
 import { runCheck } from './client-pool.ts'
 

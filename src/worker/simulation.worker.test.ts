@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { defaultInputs } from '../scenario/document/default-inputs.ts'
 import type { ScenarioDocument } from '../scenario/document/document.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A whole disk, block by block: at any instant, asked in any order, what has been done to each.
 import { describe, expect, test } from 'vitest'
 import { Kind } from '../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test, vi } from 'vitest'
 import { parseFault } from '../../many-runs/search/mutants.ts'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { ruleTextWarnings } from '../../explanation/warnings/rule-texts.ts'
 import {

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { handling, rule, sending } from '../../scenario/document/authoring/rule-parts.ts'
 import { fault } from '../../scenario/document/authoring/shorthand.ts'

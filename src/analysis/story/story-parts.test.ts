@@ -1,3 +1,4 @@
+// @slow
 // Steps, causes, statuses and fault menus, on real runs of the library.
 
 import { describe, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { SLIDE_SIZES, slidesOf } from '../../testing/library/slides.ts'

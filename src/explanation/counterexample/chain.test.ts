@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { markedByStep } from '../../analysis/protocol/code-trace.ts'
 import { handlersOf } from '../../analysis/protocol/handlers.ts'

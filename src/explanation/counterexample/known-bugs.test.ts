@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { variableTables } from '../../analysis/protocol/variable-table.ts'
 import { explainRun, explanationOf, toPrintedExplanation } from '../../cli/explain.ts'

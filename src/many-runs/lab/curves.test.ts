@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { provenanceLabel } from '../../analysis/wording/provenance.ts'
 import { library, libraryDocument, measured } from '../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** Every enforced row is within its tolerance and depends on the presets. */
 import { beforeAll, describe, expect, test } from 'vitest'
 import { cell, tableOf, updateGeneratedList } from '../../../scripts/lib/pages.mjs'

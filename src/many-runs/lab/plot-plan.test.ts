@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { library } from '../../scenario/registry/catalogue.ts'
 import { replyImplosion } from '../../systems/groups/scenarios/reply-implosion/document.ts'

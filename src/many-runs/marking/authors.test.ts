@@ -1,3 +1,4 @@
+// @slow
 // Whose each file is, and which attempt came last. What cannot be known is flagged.
 import { describe, expect, test } from 'vitest'
 import {

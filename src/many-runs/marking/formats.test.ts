@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { markSampleList, RIGHT, read, WRONG, zip } from '../../testing/samples/class-lists.ts'
 import { Decoder, ENCODINGS } from './intake/encodings.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Before 1.7.0, students saw a Python challenge without the teacher's parameters.
 import { describe, expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

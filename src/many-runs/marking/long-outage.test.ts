@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'
 import { runScenario } from '../../scenario/runner/run.ts'

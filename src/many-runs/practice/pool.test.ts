@@ -1,3 +1,4 @@
+// @slow
 /** The mistakes that an author can make in a lesson's practice are found. */
 import { expect, test } from 'vitest'
 import { fault } from '../../scenario/document/authoring/shorthand.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** The answers about a state are worked out again as a student would, from what the question shows. */
 import { expect, test } from 'vitest'
 import { chipText } from '../../analysis/api.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The enumerator against runs made by hand: no instant at which a crash point matters is left out.
 import { describe, expect, test } from 'vitest'
 import {

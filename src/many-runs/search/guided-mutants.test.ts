@@ -1,3 +1,4 @@
+// @slow
 // Each of these faults needs a further failure in the middle of a recovery. The seeds are ones that find them early.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // What the sweep draws, counts and catches.
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { wholeSystem } from '../../systems/shell/scenarios/whole-system/document.ts'
 import { at, typed } from '../../testing/shell/session.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { check } from '../../cli/check.ts'
 import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Ten diagrams that a lecturer wrote from the screen alone, and two of them again in primary-backup.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // In every Sandbox, a random session is written as a text, and every completion is tried.
 import { describe, expect, test } from 'vitest'
 import { actionResults } from '../../analysis/sandbox/action-results.ts'

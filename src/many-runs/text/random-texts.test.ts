@@ -1,3 +1,4 @@
+// @slow
 // Texts grow by one random line at a time, in every Sandbox.
 import { afterAll, expect, test } from 'vitest'
 import { eventSentences } from '../../analysis/sandbox/named-events.ts'

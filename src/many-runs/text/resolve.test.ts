@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'
 import { formatIntervention } from '../../sharing/links/interventions.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The textbook's situations, each written as a few plain lines.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

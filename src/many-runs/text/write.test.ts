@@ -1,3 +1,4 @@
+// @slow
 // Sessions that are written as texts, and texts that are edited by pointing.
 import { describe, expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The result of each window, which gives its band a colour.
 import { expect, test } from 'vitest'
 import { wrongIn } from '../../explanation/ending.ts'

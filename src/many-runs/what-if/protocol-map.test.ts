@@ -1,3 +1,4 @@
+// @slow
 // The map of a protocol that has only goals by which to judge it.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // Each caption of an example is compared with the events of its runs.
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../document/loading/load.ts'
 import {

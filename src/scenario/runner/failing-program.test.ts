@@ -1,3 +1,4 @@
+// @slow
 // A program of its own stands among the others here: no other test may see it.
 import { expect, test } from 'vitest'
 import { runSeed } from '../../many-runs/search/swarm.ts'

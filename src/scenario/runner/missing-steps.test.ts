@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../analysis/story/story-steps.ts'
 import { trial } from '../../testing/runs/trial.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** What every run promises, whatever it is a run of. */
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

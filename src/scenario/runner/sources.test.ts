@@ -1,3 +1,4 @@
+// @slow
 /** What the page says of a cost or of a disk's time: its own source, and nobody else's. */
 import { expect, test } from 'vitest'
 import type { ParameterValue } from '../../simulation/trace/run-inputs.ts'

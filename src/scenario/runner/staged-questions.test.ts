@@ -1,3 +1,4 @@
+// @slow
 // The pictures and results of questions that students stage by hand.
 import { expect, test } from 'vitest'
 import { nowAt } from '../../analysis/lesson/figure.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A run that has waited at an instant must give exactly the chunks and the summary of a run from the start.
 import { expect, test } from 'vitest'
 import { HELD_US } from '../../simulation/trace/calls.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { indexesOf } from '../../analysis/lesson/records.ts'
 import { SOURCE_FILES, TASKS, taskKindOf } from '../../simulation/trace/other-users.ts'

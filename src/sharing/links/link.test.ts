@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { deflateSync, strToU8 } from 'fflate'

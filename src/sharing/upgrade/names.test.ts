@@ -1,3 +1,4 @@
+// @slow
 // A name that an `upgrade` folder converts must not appear in any other source. The few old forms that it cannot convert, such as
 // a label's `alias`, are not listed here. docs/recipes.md names them under “Change a stored form”.
 import { readdirSync, readFileSync } from 'node:fs'

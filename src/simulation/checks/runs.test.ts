@@ -1,3 +1,4 @@
+// @slow
 // The checkers on real runs: silent where all is well, and none of them silent because it never looked.
 import { expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'

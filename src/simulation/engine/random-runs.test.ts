@@ -1,3 +1,4 @@
+// @slow
 /**
  * Tests the engine on random models against an oracle, which runs the same events, cancellations and interventions by
  * searching a list for its minimum. The two share only the model.

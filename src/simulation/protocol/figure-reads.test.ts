@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest'
 import { parseFault } from '../../many-runs/search/mutants.ts'
 import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, expect, test, vi } from 'vitest'
 import { parseFault } from '../../many-runs/search/mutants.ts'
 import { ProtocolTrials } from '../../many-runs/search/protocol-trials.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The library's Python is what students read, so it holds the algorithm and little else.
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { faultMenu } from '../../analysis/faults/fault-menu.ts'
 import { parseFault } from '../../many-runs/search/mutants.ts'

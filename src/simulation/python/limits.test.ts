@@ -1,3 +1,4 @@
+// @slow
 import { spawnSync } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'

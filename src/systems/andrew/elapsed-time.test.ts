@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { nowAt } from '../../analysis/lesson/now.ts'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

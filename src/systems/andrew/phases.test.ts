@@ -1,3 +1,4 @@
+// @slow
 /** The README and the lesson say how the benchmark's phases and traffic differ from those of Howard et al. */
 import { expect, test } from 'vitest'
 import { tableOf, updateGeneratedList } from '../../../scripts/lib/pages.mjs'

@@ -1,3 +1,4 @@
+// @slow
 import { testSystem } from '../../testing/library/suites.ts'
 
 testSystem('bullet')

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { metricsOf, testExtremes } from '../../testing/runs/scenario-tests.ts'
 import { document } from './scenarios/byzantine-generals/document.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { explain } from '../../explanation/explain.ts'
 import { parseFault } from '../../many-runs/search/mutants.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { readScreen } from '../../testing/experiments/screen-text.ts'
 import { testStated } from '../../testing/protocols/stated.ts'

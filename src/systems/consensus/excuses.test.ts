@@ -1,3 +1,4 @@
+// @slow
 /** An invariant blames an assumption only if what happened to the request concerned explains the outcome. */
 import { expect, test } from 'vitest'
 import { parseFault } from '../../many-runs/search/mutants.ts'

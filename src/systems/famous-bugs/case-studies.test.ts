@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { explanationOf } from '../../cli/explain.ts'
 import { Check } from '../../many-runs/search/check.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { pcapng } from '../../sharing/export/pcapng.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'

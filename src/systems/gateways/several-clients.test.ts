@@ -1,3 +1,4 @@
+// @slow
 /** Each client reads a file of another size, so a reply that reaches the wrong one has the wrong bytes. */
 import { expect, test } from 'vitest'
 import { parseFault } from '../../many-runs/search/mutants.ts'

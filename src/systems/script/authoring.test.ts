@@ -1,3 +1,4 @@
+// @slow
 // The mistakes that authors make, and what they are told.
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

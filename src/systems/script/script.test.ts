@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { buildLessonModel } from '../../analysis/lesson/build.ts'
 import { loadDocument } from '../../scenario/document/loading/load.ts'

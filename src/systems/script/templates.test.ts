@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../scenario/document/document.ts'
 import { HOST_LIMITS, loadDocument } from '../../scenario/document/loading/load.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Unless a line is refused, the expected text is that of bash 5.2, coreutils 9.1 and GNU make 4.3 in the C locale.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/api.ts'
 import { spreadCases } from '../../testing/harness/sweep-size.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The whole system with other numbers of machines, and with a second site.
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/api.ts'

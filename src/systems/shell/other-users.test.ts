@@ -1,3 +1,4 @@
+// @slow
 // The page with other users: what the column, the clock and the Timeline say is compared with the trace.
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A session as the user watches it: the clock is stepped by frames, and the stage is drawn in each.
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { spreadSeeds } from '../../testing/harness/sweep-size.ts'
 import { judge } from '../../testing/shell/oracle.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { applyMutation } from '../../many-runs/search/mutants.ts'
 import { at, session, typed } from '../../testing/shell/session.ts'

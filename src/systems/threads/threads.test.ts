@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { runVariant } from '../../testing/library/variant.ts'
 import { metricsOf, testExtremes } from '../../testing/runs/scenario-tests.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Each requirement accepts a real screen, and rejects the same screen with one flaw.
 import { beforeAll, expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

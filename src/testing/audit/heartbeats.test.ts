@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, test } from 'vitest'
 import type { Item } from '../../analysis/lesson/model.ts'
 import { stage } from '../experiments/staged.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { run } from '../../cli/run.ts'
 import { curveValues, quantityOf } from '../../many-runs/lab/parameter-curve.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import type { LessonModel } from '../../analysis/lesson/model.ts'
 import type { ProcessGroup } from '../../analysis/lesson/process-groups.ts'

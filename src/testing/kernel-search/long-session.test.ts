@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { fromMs } from '../../base/time-units.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Any numbers in a document give a run that keeps the simulator's own invariants, or one clear sentence.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'

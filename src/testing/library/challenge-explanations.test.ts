@@ -1,3 +1,4 @@
+// @slow
 /** What each closing explanation of the course asserts about a solution, as facts that its goal does not require. */
 import { expect, test } from 'vitest'
 import { isTrue } from '../../analysis/story/facts.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A check must not stay green merely because nothing looked at the damage, nor excuse a run without evidence.
 import { expect, test } from 'vitest'
 import { parseFault } from '../../many-runs/search/mutants.ts'

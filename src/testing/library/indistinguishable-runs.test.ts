@@ -1,3 +1,4 @@
+// @slow
 /** Where a step says that a machine cannot tell two runs apart, their traces must agree. */
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'

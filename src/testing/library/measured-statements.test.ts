@@ -1,3 +1,4 @@
+// @slow
 /** Numbers and events that the lessons state in words, compared with their runs and pictures. */
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'

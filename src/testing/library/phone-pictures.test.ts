@@ -1,3 +1,4 @@
+// @slow
 // A narrow picture must not say something else than a wide one.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

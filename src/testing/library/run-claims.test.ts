@@ -1,3 +1,4 @@
+// @slow
 /** Compares what a lesson says or draws about its run with the run itself. */
 import { describe, expect, test } from 'vitest'
 import { EVERYONE, nowAt } from '../../analysis/lesson/figure.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Whichever run is on screen, the scenario that Share saves of it must open again.
 import { expect, test } from 'vitest'
 import { startOf } from '../../many-runs/search/results/challenge.ts'

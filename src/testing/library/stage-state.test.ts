@@ -1,3 +1,4 @@
+// @slow
 /** Compares the state on the stages of the file and execution lessons with what their captions say. */
 import { expect, test } from 'vitest'
 import { chipText } from '../../analysis/lesson/figure.ts'

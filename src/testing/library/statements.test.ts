@@ -1,3 +1,4 @@
+// @slow
 /** Statements of the lessons that are true only with a qualification. Where a run can show why, the test makes that run. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'

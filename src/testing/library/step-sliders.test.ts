@@ -1,3 +1,4 @@
+// @slow
 // A step's slider moves its result, keeps its step on screen, and answers no later question.
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../analysis/story/story-steps.ts'

@@ -1,3 +1,4 @@
+// @slow
 /**
  * The pages for readers: every link leads to a file, every example runs, and every list of names is the code's own.
  * `npm run docs` regenerates the lists.

@@ -1,3 +1,4 @@
+// @slow
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { manual } from '../../../scripts/vite/manual.ts'

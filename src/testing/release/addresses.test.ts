@@ -1,3 +1,4 @@
+// @slow
 // Released addresses that hold no run. e2e/text-pages.spec.ts tests the anchors, because it has the built pages.
 import { expect, test } from 'vitest'
 import { planSweep } from '../../many-runs/lab/sweep.ts'

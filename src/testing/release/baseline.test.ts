@@ -1,3 +1,4 @@
+// @slow
 // Each system's library.test.ts compares its own lessons. These are the exercises and users' own scenarios.
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'

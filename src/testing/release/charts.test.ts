@@ -1,3 +1,4 @@
+// @slow
 // Links of 1.4.0 and 1.5.0 to the whole system's charts, with the times and frames that those releases showed.
 import { expect, test } from 'vitest'
 import { signLink } from '../../sharing/links/signed.ts'

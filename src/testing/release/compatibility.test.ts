@@ -1,3 +1,4 @@
+// @slow
 // What a release accepted keeps working. Additions and new wording are allowed. The baseline has the results.
 import { expect, test } from 'vitest'
 import { valuesOf } from '../../scenario/document/parameters.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A release's edited lessons keep their code, story, picture and metrics, whatever the library's copies have become.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The highlights of users' own scenarios. Those of a lesson are tested beside its other tests.
 import { describe, expect, test } from 'vitest'
 import { library } from '../../scenario/registry/catalogue.ts'

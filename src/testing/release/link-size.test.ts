@@ -1,3 +1,4 @@
+// @slow
 // Lessons grow, but a teacher who could share a copy of one as a link still can.
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../scenario/document/default-inputs.ts'

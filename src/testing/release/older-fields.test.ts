@@ -1,3 +1,4 @@
+// @slow
 // Fields that only older files and links have must still change the picture, or get a notice.
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../analysis/story/story-steps.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest'
 import { BEGIN } from '../../analysis/cursors.ts'
 import { annotatedRun } from '../../scenario/document/annotation/annotated-runs.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Runs by hand, checks and challenges end as they did in each release.
 import { expect, test } from 'vitest'
 import { judgeAttempt } from '../../many-runs/search/attempt.ts'

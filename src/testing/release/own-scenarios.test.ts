@@ -1,3 +1,4 @@
+// @slow
 // A user's own scenario opens whole from every form in which a release kept it or gave it away.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

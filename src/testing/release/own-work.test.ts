@@ -1,3 +1,4 @@
+// @slow
 // The lectures that a teacher edited, and the challenges and exercises that they set, keep what they hold.
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

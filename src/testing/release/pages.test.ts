@@ -1,3 +1,4 @@
+// @slow
 // The table of released pages, and links that name no page. page-tests.ts follows the links of each lesson's pages.
 
 import { describe, expect, test } from 'vitest'

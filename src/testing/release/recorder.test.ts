@@ -1,3 +1,4 @@
+// @slow
 // The recorder runs once for each release, which is too late to learn that it needs a module that only the page has.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // Released rules keep their ids, teachers' highlights, their demonstrations' links, and their evidence in saved files.
 import { expect, test } from 'vitest'
 import { withRuleIds, withRuleLabels } from '../../scenario/document/rules/rule-highlights.ts'

@@ -1,3 +1,4 @@
+// @slow
 // What a release left in the browser's storage is read back.
 import { afterEach, expect, test, vi } from 'vitest'
 import { groupBy } from '../../base/group-by.ts'

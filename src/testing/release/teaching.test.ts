@@ -1,3 +1,4 @@
+// @slow
 // A teacher's lessons, drafts and lectures open as they did in the release that made them.
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Constraints that the compiler does not enforce: imports, determinism and size limits.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'

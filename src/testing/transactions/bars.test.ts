@@ -1,3 +1,4 @@
+// @slow
 /** At each change of state, every attempt has exactly one bar, whose drawn label agrees with the trace. */
 
 import { describe, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 /** The bars of transactions on the lessons' own pages, in a teacher's steps, and in the whole system. */
 
 import { expect, test } from 'vitest'

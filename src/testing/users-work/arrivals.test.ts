@@ -1,3 +1,4 @@
+// @slow
 // A message waits in its receiver's interface, and then for its process. Neither wait may falsify the picture.
 import { describe, expect, test } from 'vitest'
 import { isReply } from '../../analysis/lesson/exchanges.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Two runs that are alike up to a fault must look alike up to it, wherever the cursor is.
 import { expect, test } from 'vitest'
 import { parseFault } from '../../many-runs/search/mutants.ts'

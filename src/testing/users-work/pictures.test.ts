@@ -1,3 +1,4 @@
+// @slow
 // What the defaults draw and say of users' work, compared with the trace.
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../analysis/lesson/records.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The library's tests of pictures, explanations and maps, on work that no author has prepared for them.
 import { describe, expect, test } from 'vitest'
 import { outcomeOf } from '../../many-runs/what-if/fault-map.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, expect, test, vi } from 'vitest'
 import { fixtureDocument } from '../../testing/fixtures/scenarios.ts'
 import { newStorage } from '../../testing/page/storage.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A saved figure's heading, outcome and footnote say what is so in its run.
 
 import { globSync, readFileSync } from 'node:fs'

@@ -1,3 +1,4 @@
+// @slow
 // Marks and outcomes are compared with the records of their runs. The oracle imports no drawing code.
 
 import { globSync, readFileSync } from 'node:fs'

@@ -1,3 +1,4 @@
+// @slow
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { lecturePart } from '../../../sharing/links/lecture.ts'

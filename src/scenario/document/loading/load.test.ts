@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { changeSample } from '../../../testing/samples/changed-sample.ts'
 import { sample } from '../../../testing/samples/sample.ts'

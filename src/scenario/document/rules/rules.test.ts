@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { rulesIn, ruleText } from '../../../simulation/trace/run-rules.ts'
 import { lostReply } from '../../../systems/ipc/scenarios/lost-reply/document.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
 import { expect, test } from 'vitest'

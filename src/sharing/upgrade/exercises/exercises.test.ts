@@ -1,3 +1,4 @@
+// @slow
 import { testExercises } from '../../../testing/library/exercise-tests.ts'
 import { RETIRED_EXERCISES } from './index.ts'
 

@@ -1,3 +1,4 @@
+// @slow
 // What a power failure, decay, a disk failure and a processor failure leave on the platter.
 import { describe, expect, test } from 'vitest'
 import { Simulation } from '../../engine/simulation.ts'

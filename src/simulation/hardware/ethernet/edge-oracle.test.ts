@@ -1,3 +1,4 @@
+// @slow
 /**
  * A second, slow implementation of the cable: an event for every edge of every signal at every tap, and stations that
  * count the signals they sense. It shares only the event queue with the real one, and is given a run's frame arrivals

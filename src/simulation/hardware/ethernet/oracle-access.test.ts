@@ -1,3 +1,4 @@
+// @slow
 // The rows of Table I in Metcalfe and Boggs 1976 whose packets are shorter than any scenario's frames.
 import { expect, test } from 'vitest'
 import { room, trial } from '../../../testing/runs/trial.ts'

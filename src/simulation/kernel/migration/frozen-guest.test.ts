@@ -1,3 +1,4 @@
+// @slow
 // Access to a frozen program's memory is deferred until it resumes, here or on its new host. Nothing is written to the
 // old copy, and no request is executed twice.
 import { describe, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // A group message to a frozen member reaches only the copy that resumes, and at most once. The member's groups and
 // names migrate with it.
 import { describe, expect, test } from 'vitest'

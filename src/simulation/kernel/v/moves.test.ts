@@ -1,3 +1,4 @@
+// @slow
 /** Data transfer, tested against Cheriton and Zwaenepoel 1983. */
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** A request that has outlived its alien, its boot or its receiver never acts on another request. */
 import { describe, expect, test } from 'vitest'
 import {

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { interpreterOf } from '../../../testing/python/run.ts'
 import { RandomStream } from '../../engine/random.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Compares AFS-2 with OSTEP's simulator. The README says how to run it on random schedules.
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'

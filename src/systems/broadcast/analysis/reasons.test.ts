@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { statedReason, testReasons } from '../../../testing/experiments/experiment-text.ts'
 import { readScreen } from '../../../testing/experiments/screen-text.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** A check excuses a run only for an event that it has observed, and names that event. */
 import { expect, test } from 'vitest'
 import { applyMutation, parseFault } from '../../../many-runs/search/mutants.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Each check of files that never change with its mechanism on, and with the mechanism off.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'

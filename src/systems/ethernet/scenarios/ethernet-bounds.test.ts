@@ -1,3 +1,4 @@
+// @slow
 // Any parameter values give a valid run or a clear error.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { diagramsOf } from '../../../testing/library/drawn-diagram.ts'
 import { panelsOf, slideOf } from '../../../testing/library/lesson-pages.ts'

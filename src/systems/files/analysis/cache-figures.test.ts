@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { Kind } from '../../../simulation/trace/kinds.ts'
 import { figureOf } from '../../../testing/pictures/lesson-run.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'
 import { readScreen } from '../../../testing/experiments/screen-text.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** The failure detection checks, each against a mutated kernel. */
 import { expect, test, vi } from 'vitest'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'

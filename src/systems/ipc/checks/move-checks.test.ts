@@ -1,3 +1,4 @@
+// @slow
 /** Each checker of the moves, on a kernel in which one step is taken out or put elsewhere: it must notice. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { stays, testReasons } from '../../../testing/experiments/experiment-text.ts'
 
 testReasons(

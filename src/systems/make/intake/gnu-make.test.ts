@@ -1,3 +1,4 @@
+// @slow
 // The expected jobs are those of GNU make 4.3 (`make -n --trace`), with the sources present and nothing built.
 import { expect, test } from 'vitest'
 import { trial } from '../../../testing/runs/trial.ts'

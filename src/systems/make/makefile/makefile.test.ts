@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { makeGraph } from './graph.ts'
 import type { MakefileError } from './makefile-error.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { textsOfSlide } from '../../../testing/library/stage-texts.ts'
 

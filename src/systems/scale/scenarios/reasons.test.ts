@@ -1,3 +1,4 @@
+// @slow
 import { testReasons } from '../../../testing/experiments/experiment-text.ts'
 import { testStated } from '../../../testing/protocols/stated.ts'
 

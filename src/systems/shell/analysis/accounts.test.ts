@@ -1,3 +1,4 @@
+// @slow
 // What Events, the list of actions, Explain and the levels say of recoveries, deletions, migrations and waits.
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/api.ts'

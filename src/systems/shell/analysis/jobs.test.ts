@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { hostName, programsOf, recordsOf } from '../../../analysis/api.ts'
 import { runningJobs } from '../../../analysis/sandbox/session-state.ts'

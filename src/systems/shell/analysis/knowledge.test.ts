@@ -1,3 +1,4 @@
+// @slow
 // What the column, the stage and the Timeline say of a machine follows from its state and the messages that reached it.
 import { expect, test } from 'vitest'
 import { chipText, nowAt, recordsOf } from '../../../analysis/api.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/api.ts'
 import { rowOf } from '../../../analysis/lesson/row-of.ts'

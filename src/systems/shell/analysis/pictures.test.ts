@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { Highlights } from '../../../analysis/lesson/highlights.ts'
 import { labelledRounds } from '../../../analysis/sandbox/labelled-rounds.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A program can print any words, and a line can mention any command. Neither may change what the pictures say has happened.
 import { expect, test } from 'vitest'
 import { fault, modelOf, type } from '../../../testing/page/session-chart.ts'

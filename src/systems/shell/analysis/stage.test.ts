@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { nowAt, recordsOf } from '../../../analysis/api.ts'
 import { levelName } from '../../../analysis/inside/level.ts'

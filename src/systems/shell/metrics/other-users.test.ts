@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { command } from '../../../testing/runs/command.ts'
 import { at, session, typed } from '../../../testing/shell/session.ts'

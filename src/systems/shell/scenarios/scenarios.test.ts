@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { scenarios } from '../../../scenario/registry/generated/scenarios.ts'
 import { Kind } from '../../../simulation/trace/kinds.ts'

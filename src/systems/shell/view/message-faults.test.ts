@@ -1,3 +1,4 @@
+// @slow
 // A fault on a message of a typed session stays on that message, and can be written, saved and released.
 import { expect, test } from 'vitest'
 import { faultMenuOf } from '../../../analysis/faults/fault-menu.ts'

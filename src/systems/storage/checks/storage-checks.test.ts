@@ -1,3 +1,4 @@
+// @slow
 // Each check of stable storage with its mechanism on, and with the mechanism off.
 import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../../scenario/runner/run.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { indexesOf } from '../../../analysis/api.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

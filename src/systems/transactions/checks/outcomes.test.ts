@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { Kind } from '../../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Positions are tested with the real loader and simulator, so that a change to how they name places shows here.
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 class FakeStorage {

@@ -1,3 +1,4 @@
+// @slow
 // A text is a scenario in any system: it is stored, shared, replayed, saved and made into pages.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'

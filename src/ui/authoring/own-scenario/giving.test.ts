@@ -1,3 +1,4 @@
+// @slow
 // A scenario reaches a class as a link, a file or pages.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'

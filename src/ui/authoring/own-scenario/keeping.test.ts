@@ -1,3 +1,4 @@
+// @slow
 // A user's scenario is kept with every edit, and nothing else overwrites it.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { scenesOf } from '../../../scenario/document/story/scenes.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The slides and the handout have all of a scenario's words, however long.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { pageUser } from '../../../testing/page/page-user.ts'

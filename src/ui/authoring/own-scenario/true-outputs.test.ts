@@ -1,3 +1,4 @@
+// @slow
 // What students get of a scenario is of one text, and says which run it tells of.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { decodeLink } from '../../../sharing/links/link.ts'

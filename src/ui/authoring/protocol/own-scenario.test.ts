@@ -1,3 +1,4 @@
+// @slow
 // A text names a system of the library, so edited code runs without it.
 import { afterEach, expect, test, vi } from 'vitest'
 import { scenarioTab } from '../../../testing/page/scenario-author.ts'

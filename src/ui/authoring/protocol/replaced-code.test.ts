@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, expect, test, vi } from 'vitest'
 import { exercises, libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { emptyBrowser, teacherTab } from '../../../testing/page/teacher-walk.ts'

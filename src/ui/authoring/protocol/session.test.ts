@@ -1,3 +1,4 @@
+// @slow
 // An edit of the code changes the scenario, and leaves a teacher's pages or a challenge on top of it.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { exercises, libraryDocument } from '../../../scenario/registry/catalogue.ts'

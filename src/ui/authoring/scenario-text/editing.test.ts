@@ -1,3 +1,4 @@
+// @slow
 // A scenario's text and its run follow each other, and each edit is one Undo.
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'

@@ -1,3 +1,4 @@
+// @slow
 // What a key or a click in the editor writes, and what it leaves alone.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { pageUser } from '../../../testing/page/page-user.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { Intervals } from '../../../analysis/lesson/sorted.ts'
 import { withSubject } from '../../../analysis/lesson/subject.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { library } from '../../../scenario/registry/catalogue.ts'
 import { RULES_FIGURE } from '../../../simulation/trace/run-rules.ts'

@@ -1,3 +1,4 @@
+// @slow
 // An action does not move or resize the machines, so a second click in the same place hits the same machine.
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { slideOf } from '../../../testing/library/lesson-pages.ts'
 import { keptSize } from './kept-size.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A scenario is made from the machines' menus.
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'

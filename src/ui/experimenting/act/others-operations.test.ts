@@ -1,3 +1,4 @@
+// @slow
 // A follow-up question is asked in the middle of a lesson.
 import { expect, test } from 'vitest'
 import { userOf } from '../../../testing/page/page-user.ts'

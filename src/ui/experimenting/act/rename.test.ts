@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { loadDocument } from '../../../scenario/document/loading/load.ts'
 import { withSession } from '../../../scenario/document/with-session.ts'

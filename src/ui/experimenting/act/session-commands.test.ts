@@ -1,3 +1,4 @@
+// @slow
 // The shell's Sandbox is played without typing.
 import { expect, test } from 'vitest'
 import { recordsOf } from '../../../analysis/lesson/records.ts'

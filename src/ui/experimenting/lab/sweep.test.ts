@@ -1,3 +1,4 @@
+// @slow
 import Papa from 'papaparse'
 import { describe, expect, test } from 'vitest'
 import { type Chart, chartSeries } from '../../../many-runs/lab/chart.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A card gives the numbers that the picture beside it shows.
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { planPlot, plotRequests } from '../../../many-runs/lab/plot-plan.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A changed value does not give away the answer to an open question.
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { curveValues } from '../../../many-runs/lab/parameter-curve.ts'
 import { runInputsOf } from '../../../many-runs/lab/run-request.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The side column says each thing once, under the operation that it is about, and only while it is true.
 import { expect, test } from 'vitest'
 import { withSubject } from '../../../analysis/lesson/subject.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A sandbox comes to rest on its answer, and stays there while the user reads.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

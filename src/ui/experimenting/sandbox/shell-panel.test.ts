@@ -1,3 +1,4 @@
+// @slow
 // The side column of a typed session, as its components render it.
 import { beforeAll, expect, test } from 'vitest'
 import { typedCommandsOf } from '../../../analysis/sandbox/typed-commands.ts'

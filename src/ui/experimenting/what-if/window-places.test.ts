@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { stretchOf } from '../../../explanation/fault-points.ts'
 import { faultMapOf, tryPoint } from '../../../many-runs/what-if/fault-map.ts'

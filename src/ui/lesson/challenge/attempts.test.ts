@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { startOf } from '../../../many-runs/search/results/challenge.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

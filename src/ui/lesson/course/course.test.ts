@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { fault } from '../../../scenario/document/authoring/shorthand.ts'
 import { rulesStep } from '../../../scenario/document/rules/rule-runs.ts'

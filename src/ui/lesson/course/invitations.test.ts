@@ -1,3 +1,4 @@
+// @slow
 // What a reader of the course meets after pressing a suggestion, on the first step that offers it.
 import { expect, test } from 'vitest'
 import { isTrue } from '../../../analysis/story/facts.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { checkStepSlider } from '../../../scenario/document/validate/validate-slider.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { glossary, library, searchable } from '../../../scenario/registry/catalogue.ts'
 import { createSearch } from './search.ts'

@@ -1,3 +1,4 @@
+// @slow
 // More leaves out what the column shows, and nothing becomes unreachable by that.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { startOf } from '../../../many-runs/search/results/challenge.ts'

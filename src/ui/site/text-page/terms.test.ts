@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { activeSteps } from '../../../scenario/document/story/active-steps.ts'
 import { glossary, library, libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { activeSteps } from '../../../scenario/document/story/active-steps.ts'

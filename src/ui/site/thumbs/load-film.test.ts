@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest'
 import { loadFilm } from './load-film.ts'
 

@@ -1,3 +1,4 @@
+// @slow
 // What a changed run is compared with, and what becomes of the step on which it is changed.
 import { expect, test } from 'vitest'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Questions that a user stages with operations of their own.
 import { expect, test } from 'vitest'
 import { faultMenu } from '../../../analysis/faults/fault-menu.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Compare draws two runs so that they can be compared.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // “Show it happen” and “Why is it needed?”, as the page's store plays them.
 
 import { expect, test } from 'vitest'

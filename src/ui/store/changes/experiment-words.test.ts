@@ -1,3 +1,4 @@
+// @slow
 // What the side column and the menus say before and after a change to a lesson's run.
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../../scenario/document/loading/load.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Where the page offers the map, and what its list says of the user's own runs.
 import { expect, test } from 'vitest'
 import { triesAsShown } from '../../../many-runs/what-if/as-shown.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { runKey } from '../../../scenario/document/story/pictures.ts'
 import { userOf } from '../../../testing/page/page-user.ts'

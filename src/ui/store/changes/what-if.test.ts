@@ -1,3 +1,4 @@
+// @slow
 // The map in the store. Its runs are made in this process, as a worker would make them.
 
 import { expect, test } from 'vitest'

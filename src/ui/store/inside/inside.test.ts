@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { levelOfPacket } from '../../../analysis/inside/packet-level.ts'
 import { recordsOf } from '../../../analysis/lesson/records.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The address without a browser: its bar is a word, its clock is turned by hand.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'

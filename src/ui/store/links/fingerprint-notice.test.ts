@@ -1,3 +1,4 @@
+// @slow
 // The page, a lecture's part and the command line tell of a changed run, and of no other.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A Sandbox survives a reload and a visit to another lesson.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The links of the key moments, as the references print them.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

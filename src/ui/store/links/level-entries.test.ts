@@ -1,3 +1,4 @@
+// @slow
 // The browser's Back and Forward, while the user looks inside something. @isolated
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

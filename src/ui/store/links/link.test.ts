@@ -1,3 +1,4 @@
+// @slow
 // A link holds what its sender saw, whatever the sender did.
 
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { decodeLink } from '../../../sharing/links/link.ts'

@@ -1,3 +1,4 @@
+// @slow
 // @isolated: the reader of a link's own document stays loaded once any test has used it.
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'

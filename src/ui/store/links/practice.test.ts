@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { questionId } from '../../../many-runs/practice/pool.ts'
 import { drawRound } from '../../../scenario/document/story/practice-round.ts'

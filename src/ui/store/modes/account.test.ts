@@ -1,3 +1,4 @@
+// @slow
 // Explain opens the numbered account of a Sandbox, and a link says which of the two it shows.
 import { expect, test } from 'vitest'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'

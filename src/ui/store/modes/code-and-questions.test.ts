@@ -1,3 +1,4 @@
+// @slow
 // Code takes the place of a page's text, so no key may answer a question that it hides.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // In Present a slide remote can leave an experiment and the Sandbox, but not by one press too many.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

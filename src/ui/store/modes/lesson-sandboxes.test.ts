@@ -1,3 +1,4 @@
+// @slow
 // What the menus, the rows and the picture say while a user works in a lesson's Sandbox.
 import { expect, test } from 'vitest'
 import { NS_PER_MS, NS_PER_US } from '../../../base/time-units.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The three places keep their state, and the picture is held while a run is simulated.
 
 import { expect, test, vi } from 'vitest'

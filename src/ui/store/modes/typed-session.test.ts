@@ -1,3 +1,4 @@
+// @slow
 // What the terminals, the side column and the picture say during a session in the whole system.
 
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // A lecture, a scenario and a challenge each outlast a full storage, a damaged one and a second tab.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

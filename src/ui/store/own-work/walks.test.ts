@@ -1,3 +1,4 @@
+// @slow
 // Whatever an author does, with reloads and a second tab, stored work changes only by an edit, and Undo takes one back.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

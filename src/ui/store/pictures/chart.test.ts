@@ -1,3 +1,4 @@
+// @slow
 // A teacher's step keeps the chart that was on screen.
 import { beforeEach, expect, test } from 'vitest'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'

@@ -1,3 +1,4 @@
+// @slow
 // On a phone, neither Next, a frame nor an action in a Sandbox searches for the picture's height.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A scenario's figure on the page: it is whole, states its outcome, and omits only what its author has chosen.
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // Which part of the rules is open, and what the closed ones show.
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'

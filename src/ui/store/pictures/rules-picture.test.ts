@@ -1,3 +1,4 @@
+// @slow
 // The Rules tab: what it draws, when it gives way, and how it is stepped through.
 
 import { describe, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest'
 import { keyOf } from '../../../many-runs/lab/run-request.ts'
 import { entry } from '../../../systems/file-server-capacity/scenarios/hundred-workstations/entry.ts'

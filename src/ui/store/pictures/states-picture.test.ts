@@ -1,3 +1,4 @@
+// @slow
 // The States tab: what it draws, and when it gives way.
 
 import { expect, test } from 'vitest'

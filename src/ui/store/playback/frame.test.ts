@@ -1,3 +1,4 @@
+// @slow
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { beforeFrame, borrowFrames, invalidate } from './frame.ts'
 

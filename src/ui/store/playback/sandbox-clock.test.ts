@@ -1,3 +1,4 @@
+// @slow
 // The sandbox's one clock: where an action lands, when the clock runs and waits, and how far it goes.
 import { expect, test, vi } from 'vitest'
 import { LIMITS } from '../../../scenario/document/limits.ts'

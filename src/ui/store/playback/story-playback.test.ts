@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { withSubject } from '../../../analysis/lesson/subject.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { sessionPaceOf } from '../../../analysis/sandbox/session-pace.ts'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { setTimeout as nextTask } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Undo keeps a bookmark for each action, and no bookmark may keep its run alive.
 import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'

@@ -1,3 +1,4 @@
+// @slow
 // What a screen reader is told.
 import { expect, test } from 'vitest'
 import { withoutMarks } from '../../../analysis/wording/marks.ts'

@@ -1,3 +1,4 @@
+// @slow
 // What the form of a teacher's challenge says about the run on screen.
 
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { applyAnnotation } from '../../../scenario/document/annotation/annotation.ts'
 import { HOST_LIMITS, loadDocument } from '../../../scenario/document/loading/load.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'
 import { testPage } from '../../../testing/page/page.ts'

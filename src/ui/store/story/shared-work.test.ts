@@ -1,3 +1,4 @@
+// @slow
 // What a teacher makes with changed parameters and another seed is the same for the students.
 import { expect, test } from 'vitest'
 import { markClass, openAssignment } from '../../../many-runs/marking/mark.ts'

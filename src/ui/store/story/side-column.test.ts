@@ -1,3 +1,4 @@
+// @slow
 // What the side column says on the pages of a lesson.
 import { expect, test } from 'vitest'
 import { activeSteps } from '../../../scenario/document/story/active-steps.ts'

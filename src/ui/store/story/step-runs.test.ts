@@ -1,3 +1,4 @@
+// @slow
 import { beforeEach, expect, test, vi } from 'vitest'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'

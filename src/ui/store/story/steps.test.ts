@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import { stepCursors } from '../../../analysis/story/story-steps.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { BEGIN } from '../../../analysis/cursors.ts'
 import { buildLessonModel } from '../../../analysis/lesson/build.ts'

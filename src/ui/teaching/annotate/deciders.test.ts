@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { userOf } from '../../../testing/page/page-user.ts'
 import { NEW_QUESTION } from './deciders.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A challenge must need an action of its student's, and begins without the faults of the lesson.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { markClass, openAssignment } from '../../../many-runs/marking/mark.ts'

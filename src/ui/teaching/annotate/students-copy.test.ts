@@ -1,3 +1,4 @@
+// @slow
 // A teacher writes a challenge with secrets in it. Students find none of them, and the teacher loses none.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // Any value may be changed on a lecturer's own pages, also beside their own questions.
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { curveValues } from '../../../many-runs/lab/parameter-curve.ts'

@@ -1,3 +1,4 @@
+// @slow
 // What a lecturer, a class and a host's page get while a lecture is given or handed out. @isolated
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { activeSteps } from '../../../scenario/document/story/active-steps.ts'

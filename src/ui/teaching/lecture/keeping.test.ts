@@ -1,3 +1,4 @@
+// @slow
 // Nothing that a lecturer has made is lost, wherever its versions meet.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Whatever a lecturer has edited, everything that reads the lecture must give the same pages.
 import * as fc from 'fast-check'
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'

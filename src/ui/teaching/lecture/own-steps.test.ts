@@ -1,3 +1,4 @@
+// @slow
 // A lecturer's own steps stay in the lecture, follow their events, and are never dropped.
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { TAKEAWAY } from '../../../scenario/document/story/pictures.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { afterAll, expect, test, vi } from 'vitest'
 import { lecturer, startLink } from '../../../testing/page/lecturer.ts'
 import { newStorage } from '../../../testing/page/storage.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A lecturer's words reach every reader of the lecture, start no run, and outlast changes of the library.
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { activeSteps } from '../../../scenario/document/story/active-steps.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Pages that are made of a scenario begin after its setup, and number its transactions as it does.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { pageUser } from '../../../testing/page/page-user.ts'

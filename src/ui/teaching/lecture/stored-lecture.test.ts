@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, expect, test, vi } from 'vitest'
 import { defaultInputs } from '../../../scenario/document/default-inputs.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

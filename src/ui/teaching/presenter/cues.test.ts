@@ -1,3 +1,4 @@
+// @slow
 // What the presenter's window foretells must be what the class then sees.
 import { expect, onTestFinished, test } from 'vitest'
 import { fillKnownSentences } from '../../../analysis/story/placeholders.ts'

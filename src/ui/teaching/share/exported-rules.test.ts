@@ -1,3 +1,4 @@
+// @slow
 // The rules and their demonstrations in a lecture, a deck and a handout.
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'

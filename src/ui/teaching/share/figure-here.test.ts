@@ -1,3 +1,4 @@
+// @slow
 // The page, its slides and the command line have one figure.
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // Whatever a teacher does, and in whichever order, nothing that students get holds a private word.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { readClassList } from '../../../many-runs/marking/class-list.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The screen, the presenter's window, the deck and the handout must agree on each page, whatever the parameters are.
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'

@@ -1,3 +1,4 @@
+// @slow
 // What Share says about its link and its exports must be what they hold.
 import { expect, test, vi } from 'vitest'
 import { ownInterventions } from '../../../scenario/document/binding/placed-faults.ts'

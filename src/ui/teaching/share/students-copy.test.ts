@@ -1,3 +1,4 @@
+// @slow
 // Students get nothing that is private, and the same pages as their teacher sees.
 import * as fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 // The panels claim no more than the run shows.
 import { expect, test } from 'vitest'
 import { levelOfPacket } from '../../../analysis/inside/packet-level.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The panels' sentences agree with the run and with the rest of the screen.
 import { expect, test } from 'vitest'
 import { levelOfPacket } from '../../../analysis/inside/packet-level.ts'

@@ -1,3 +1,4 @@
+// @slow
 // What Details, “Why?”, the list of events and Look inside say at particular pages of the library.
 import { expect, test } from 'vitest'
 import { frameLevel } from '../../../analysis/inside/frame.ts'

@@ -1,3 +1,4 @@
+// @slow
 // What a Result, the metrics and the events claim in particular runs of the library.
 import { expect, test } from 'vitest'
 import { signLink } from '../../../sharing/links/signed.ts'

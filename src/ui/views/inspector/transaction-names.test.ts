@@ -1,3 +1,4 @@
+// @slow
 // The views of a run's details call a transaction what its lesson calls it, and not by its id.
 import { expect, test } from 'vitest'
 import { detailsOf } from '../../../analysis/lesson/details.ts'

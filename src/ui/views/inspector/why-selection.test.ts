@@ -1,3 +1,4 @@
+// @slow
 // “Why?” explains what was selected, and finds machines only where a decision or a bar names them in a field.
 import { expect, test } from 'vitest'
 import type { LessonModel } from '../../../analysis/lesson/model.ts'

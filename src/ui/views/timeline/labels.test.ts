@@ -1,3 +1,4 @@
+// @slow
 // A label or a number on the Timeline claims no other time or order than the run's.
 import { expect, test } from 'vitest'
 import { withSubject } from '../../../analysis/lesson/subject.ts'

@@ -1,3 +1,4 @@
+// @slow
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createStore } from 'zustand/vanilla'

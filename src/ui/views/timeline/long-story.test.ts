@@ -1,3 +1,4 @@
+// @slow
 // On the page, a scenario in the whole system keeps its beginning, alone and beside a compared run.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { scenarioTab } from '../../../testing/page/scenario-author.ts'

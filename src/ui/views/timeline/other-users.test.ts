@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { levelNamed } from '../../../analysis/inside/levels.ts'
 import { programsOf, recordsOf } from '../../../analysis/lesson/records.ts'

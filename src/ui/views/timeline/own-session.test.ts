@@ -1,3 +1,4 @@
+// @slow
 // What a lecturer must be able to read on the Timeline of their own scenario.
 import { describe, expect, test } from 'vitest'
 import { latest } from '../../../analysis/lesson/sorted.ts'

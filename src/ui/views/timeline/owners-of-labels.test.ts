@@ -1,3 +1,4 @@
+// @slow
 // A label on the Timeline stands on the bar and at the row that it is about.
 import { expect, test } from 'vitest'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

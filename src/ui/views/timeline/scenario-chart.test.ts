@@ -1,3 +1,4 @@
+// @slow
 // What the figure of a scenario in the whole system has, and what it leaves out.
 import { expect, test } from 'vitest'
 import { EXAMPLES } from '../../../scenario/examples/examples.ts'

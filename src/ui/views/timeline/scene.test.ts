@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { machineTracks } from '../../../analysis/timeline/machine-tracks.ts'
 import { coverageOf } from '../../../analysis/timeline/track.ts'

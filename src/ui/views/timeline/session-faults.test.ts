@@ -1,3 +1,4 @@
+// @slow
 // The Timeline of a session in which faults stop messages, and of its explanation.
 import { describe, expect, test } from 'vitest'
 import { hasTransaction } from '../../../analysis/timeline/hints.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Compares the Timeline of a small scenario with the messages of its run.
 
 import { describe, expect, test } from 'vitest'

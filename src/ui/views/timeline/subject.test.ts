@@ -1,3 +1,4 @@
+// @slow
 // The Timeline and the Wire of a step show what the step is about.
 import { expect, test } from 'vitest'
 import { groupTracks } from '../../../analysis/timeline/group-tracks.ts'

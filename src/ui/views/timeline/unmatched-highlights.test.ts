@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { labelsOf } from '../../../scenario/document/annotation/labels.ts'
 import { libraryDocument } from '../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Compares the values that a session's pictures show with what its servers held and its frames carried.
 import { expect, test } from 'vitest'
 import { rowOf } from '../../../analysis/lesson/row-of.ts'

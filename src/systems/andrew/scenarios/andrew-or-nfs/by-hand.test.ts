@@ -1,3 +1,4 @@
+// @slow
 import { testStaged } from '../../../../testing/experiments/staged.ts'
 
 const NFS = { design: 'nfs' }

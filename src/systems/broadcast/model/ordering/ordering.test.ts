@@ -1,3 +1,4 @@
+// @slow
 /** The sequencer group: counts, gaps, crashes, and what is kept over many seeds. */
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../scenario/document/document.ts'

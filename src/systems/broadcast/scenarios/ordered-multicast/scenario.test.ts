@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { recordsOf } from '../../../../analysis/lesson/records.ts'
 import type {

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { crashPointAt, enumerate } from '../../../../many-runs/search/crash-points.ts'
 import { defaultInputs } from '../../../../scenario/runner/run.ts'

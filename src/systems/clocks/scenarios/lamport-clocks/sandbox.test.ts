@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'
 import { document } from './document.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { recordRun } from '../../../../many-runs/what-if/recorded-run.ts'
 import { inputsOf } from '../../../../scenario/document/rules/rule-runs.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { nowAt } from '../../../../analysis/lesson/figure.ts'
 import { NS_PER_MS } from '../../../../base/time-units.ts'

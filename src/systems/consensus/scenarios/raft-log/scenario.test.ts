@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { protocolDocument } from '../../../../scenario/document/protocol.ts'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { readExperiment } from '../../../../testing/experiments/experiment-text.ts'
 import { runVariant } from '../../../../testing/library/variant.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { CHANGE, Field } from '../../../../simulation/trace/fields.ts'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

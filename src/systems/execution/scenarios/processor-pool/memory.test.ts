@@ -1,3 +1,4 @@
+// @slow
 // What each term of the run server's formula does to a run, and what memory a processor has.
 import { describe, expect, test } from 'vitest'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

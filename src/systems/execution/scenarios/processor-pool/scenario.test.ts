@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { seedsUpTo } from '../../../../many-runs/lab/run-request.ts'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { faultMenu } from '../../../../analysis/faults/fault-menu.ts'
 import { resolveLook } from '../../../../analysis/lesson/look.ts'

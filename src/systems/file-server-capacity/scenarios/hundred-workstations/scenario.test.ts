@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { boundPoints, planPlot, plotRequests } from '../../../../many-runs/lab/plot-plan.ts'
 import { keyOf } from '../../../../many-runs/lab/run-request.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** The map of a file server's disk over power cuts at any instant, a full disk, and what is not there. */
 import { describe, expect, test } from 'vitest'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

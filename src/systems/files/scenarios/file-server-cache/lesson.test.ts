@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { indexesOf } from '../../../../analysis/lesson/records.ts'
 import { diagramsOf } from '../../../../testing/library/drawn-diagram.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { derivedMetrics } from '../../../../many-runs/search/derive.ts'
 import { defaultInputs } from '../../../../scenario/runner/run.ts'

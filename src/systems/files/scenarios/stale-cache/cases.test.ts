@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { endingOf } from '../../../../explanation/ending.ts'
 import { pairsOf } from '../../../../explanation/operations.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { isTrue } from '../../../../analysis/story/facts.ts'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'
 import { sandboxRun } from '../../../../testing/sandbox/sandbox-run.ts'

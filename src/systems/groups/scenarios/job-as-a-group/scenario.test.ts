@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { hostName } from '../../../../analysis/api.ts'
 import { packetsOf } from '../../../../analysis/lesson/packets.ts'

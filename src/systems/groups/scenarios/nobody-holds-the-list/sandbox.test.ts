@@ -1,3 +1,4 @@
+// @slow
 // The processes that a user starts in the Sandbox.
 import { expect, test } from 'vitest'
 import { hasFailed, invariantsAt } from '../../../../analysis/invariants.ts'

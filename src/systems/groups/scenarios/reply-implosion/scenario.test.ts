@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { Kind } from '../../../../simulation/trace/kinds.ts'
 import type { Intervention, ParameterValue } from '../../../../simulation/trace/run-inputs.ts'

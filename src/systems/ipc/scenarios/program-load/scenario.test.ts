@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { Kind, MoveResult, SendResult } from '../../../../simulation/trace/kinds.ts'
 import type { ParameterValue, RunInputs } from '../../../../simulation/trace/run-inputs.ts'

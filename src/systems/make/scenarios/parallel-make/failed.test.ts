@@ -1,3 +1,4 @@
+// @slow
 // What every job needs is gone for good: the make fails, says so, and comes to its end, as one on a single machine would.
 import { describe, expect, test } from 'vitest'
 import { stepCursors } from '../../../../analysis/story/story-steps.ts'

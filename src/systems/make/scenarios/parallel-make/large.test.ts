@@ -1,3 +1,4 @@
+// @slow
 // A makefile of ten thousand targets on 256 machines: it is made, and each target once.
 import { expect, test } from 'vitest'
 import { HOST_LIMITS, loadDocument } from '../../../../scenario/document/loading/load.ts'

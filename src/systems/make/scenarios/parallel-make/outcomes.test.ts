@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { explain } from '../../../../explanation/explain.ts'
 import { NO_CHANGE } from '../../../../explanation/headline.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 // The other world: make keeps some virtual processors going, and a run server names a machine for each.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../scenario/document/document.ts'

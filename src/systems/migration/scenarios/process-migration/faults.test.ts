@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { bindDocument } from '../../../../scenario/document/binding/bind.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { parseFault } from '../../../../many-runs/search/mutants.ts'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

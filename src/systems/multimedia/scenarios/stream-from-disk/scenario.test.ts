@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { failingExtremes } from '../../../../testing/runs/extremes.ts'
 import { trial } from '../../../../testing/runs/trial.ts'

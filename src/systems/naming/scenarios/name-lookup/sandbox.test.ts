@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { signLink } from '../../../../sharing/links/signed.ts'
 import { pageUser } from '../../../../testing/page/page-user.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { Kind } from '../../../../simulation/trace/kinds.ts'
 import { records, trial } from '../../../../testing/runs/trial.ts'

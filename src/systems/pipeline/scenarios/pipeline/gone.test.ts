@@ -1,3 +1,4 @@
+// @slow
 // A stage, its machine or the cable to it is gone, at many instants: whoever is left comes to an end and says why.
 import { describe, expect, test } from 'vitest'
 import type { ScenarioDocument } from '../../../../scenario/document/document.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** Copies of a file on real machines: what they cost, what each fault leaves, and what each mutant breaks. */
 import { describe, expect, test } from 'vitest'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

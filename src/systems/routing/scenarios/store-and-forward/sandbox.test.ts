@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { inspect } from '../../../../analysis/inspector/inspect.ts'
 import { columnAfter } from '../../../../testing/sandbox/sandbox-column.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { trial } from '../../../../testing/runs/trial.ts'
 import { playSandbox } from '../../../../testing/sandbox/play-sandbox.ts'

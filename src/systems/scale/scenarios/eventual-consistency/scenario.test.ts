@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { namedInputs } from '../../../../scenario/document/story/pictures.ts'
 import { figureOf } from '../../../../testing/pictures/lesson-run.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { figureOf, outcomeTitle } from '../../../../testing/pictures/lesson-run.ts'
 import { trial } from '../../../../testing/runs/trial.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { chipText, recordsOf } from '../../../../analysis/api.ts'
 import { levelNamed } from '../../../../analysis/inside/levels.ts'

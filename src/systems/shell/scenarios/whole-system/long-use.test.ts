@@ -1,3 +1,4 @@
+// @slow
 /** Several users and long sessions reach aliens and identifiers that have had an earlier owner. */
 import { expect, test } from 'vitest'
 import { at, session, typed } from '../../../../testing/shell/session.ts'

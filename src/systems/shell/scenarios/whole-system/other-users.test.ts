@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { loadSentence } from '../../../../analysis/sandbox/recent-load.ts'
 import { userRowAt } from '../../../../analysis/sandbox/user-rows.ts'

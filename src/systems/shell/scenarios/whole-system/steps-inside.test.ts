@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { pathTo } from '../../../../analysis/inside/levels.ts'
 import { panelsOf, slideOf } from '../../../../testing/library/lesson-pages.ts'

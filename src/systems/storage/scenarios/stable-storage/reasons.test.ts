@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { faultMapOf, runWith } from '../../../../many-runs/what-if/fault-map.ts'
 import { namedInputs } from '../../../../scenario/document/story/pictures.ts'

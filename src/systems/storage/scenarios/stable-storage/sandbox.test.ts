@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { instantWords } from '../../../../analysis/lesson/lane-events.ts'
 import { signLink } from '../../../../sharing/links/signed.ts'

@@ -1,3 +1,4 @@
+// @slow
 /** Two-phase commit: costs, crash points and mutants. */
 import { describe, expect, test } from 'vitest'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

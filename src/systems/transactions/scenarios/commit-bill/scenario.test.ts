@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { applyMutation } from '../../../../many-runs/search/mutants.ts'
 import { Kind } from '../../../../simulation/trace/kinds.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { statedReason, testReasons } from '../../../../testing/experiments/experiment-text.ts'
 
 testReasons(

@@ -1,3 +1,4 @@
+// @slow
 // The state counts come from enumerating crash points.
 import { describe, expect, test } from 'vitest'
 import { enumerate, tryCrashPoints } from '../../../../many-runs/search/crash-points.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { testStaged } from '../../../../testing/experiments/staged.ts'
 
 const WRITES = '+1000:A:write A 5, A:write B 20'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { recordText } from '../../../../analysis/wording/describe-record.ts'
 import { enumerate, tryCrashPoints } from '../../../../many-runs/search/crash-points.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { invariantsAt } from '../../../../analysis/invariants.ts'
 import { Highlights } from '../../../../analysis/lesson/highlights.ts'

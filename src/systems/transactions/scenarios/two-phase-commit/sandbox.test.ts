@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { paceOf } from '../../../../analysis/sandbox/pace.ts'
 import { explainedRun } from '../../../../testing/experiments/experiments.ts'

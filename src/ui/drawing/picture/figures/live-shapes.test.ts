@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { nowAt } from '../../../../analysis/lesson/figure.ts'
 import { machinesInFigure, messagesInFigure } from '../../../../analysis/lesson/figure-entities.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { buildLessonModel } from '../../../../analysis/lesson/build.ts'
 import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { cursorAt } from '../../../../analysis/lesson/position.ts'
 import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 // Bars, marks and arrows begin and end where their events do.
 import { expect, test } from 'vitest'
 import { stepPicture } from '../../../../scenario/document/story/pictures.ts'

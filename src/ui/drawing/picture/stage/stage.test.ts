@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { loadDocument } from '../../../../scenario/document/loading/load.ts'
 import { libraryDocument } from '../../../../scenario/registry/catalogue.ts'

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest'
 import { panelsOf, slideOf, slidesOfStep } from '../../../../testing/library/lesson-pages.ts'
 import { withChart } from '../../../views/timeline/still-chart.ts'

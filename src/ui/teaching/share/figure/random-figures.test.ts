@@ -1,3 +1,4 @@
+// @slow
 // The figures of random texts draw the messages that their runs require. What is required is read from the trace alone.
 import { afterAll, expect, test } from 'vitest'
 import { eventSentences } from '../../../../analysis/sandbox/named-events.ts'

@@ -1,3 +1,4 @@
+// @slow
 // A saved figure's arrows, lanes and ticks say what is so in its run.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest'
 import { sandboxModel } from '../../../../analysis/sandbox/drawn-model.ts'
 import { obstacleAt, transitNs, transmissionOf } from '../../../../analysis/sandbox/progress.ts'
