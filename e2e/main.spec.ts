@@ -1,8 +1,8 @@
-// The shortest way through the page, which `npm test` takes.
+// The shortest way through the page with motion, which plays in real time.
 import { linkOf } from './address.ts'
 import { expect, test } from './page.ts'
 
-test('a lesson opens from the gallery, plays to its next step, pauses, and Back returns @fast', async ({
+test('a lesson opens from the gallery, plays to its next step, pauses, and Back returns', async ({
   app,
   page,
 }) => {
