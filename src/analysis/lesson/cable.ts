@@ -5,6 +5,7 @@ import { EntityType } from '../../simulation/trace/entities.ts'
 import { Kind } from '../../simulation/trace/kinds.ts'
 import type { NetworkSetup } from '../../simulation/trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
+import type { RunSetup } from '../../simulation/trace/setup.ts'
 import type { Trace } from '../../simulation/trace/trace.ts'
 import { heldNs, lineOf } from '../wire/signal.ts'
 import { isOnCable, onNetwork, transmissionsSince } from '../wire/signals.ts'
@@ -45,6 +46,11 @@ export function isCutOff(model: LessonModel, host: EntityId, prefix: number): bo
     return side.includes(host) === isSmaller
   })
 }
+
+export const cutOffBy = (model: LessonModel, partition: Partition): RunSetup['hosts'] =>
+  model.setup.hosts.filter(({ entity }) =>
+    isCutOff({ ...model, partitions: [partition] }, entity, partition.at + 1),
+  )
 
 export type Fate = 'lost' | 'refused' | 'cut off'
 

@@ -6,7 +6,7 @@ import { EntityType } from '../../simulation/trace/entities.ts'
 import { networkOfFrame, networksOf } from '../../simulation/trace/networks.ts'
 import { type EntityId, NONE, type RecordIndex } from '../../simulation/trace/record.ts'
 import { levelName } from '../inside/level.ts'
-import { isCutOff, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts'
+import { cutOffBy, ONLY_FRAMES_BLOCKED, passesSignals } from '../lesson/cable.ts'
 import { withoutNote } from '../lesson/message-fields.ts'
 import type { Item, LessonModel, LessonNode } from '../lesson/model.ts'
 import { indexesOf, recordsOf } from '../lesson/records.ts'
@@ -54,15 +54,13 @@ function tokenBars({ trace }: LessonModel): Bar[] {
 }
 
 function partitionBars(model: LessonModel): Bar[] {
-  const { partitions, setup, trace } = model
+  const { partitions, trace } = model
   // An isolation has an entry for each network that it divides.
   return [...new Map(partitions.map((each) => [each.at, each])).values()].map((partition) => {
     const { at, end, network } = partition
     if (passesSignals(model, partition))
       return { at, end, label: ONLY_FRAMES_BLOCKED, tone: 'loss' }
-    const names = setup.hosts
-      .filter(({ entity }) => isCutOff({ ...model, partitions: [partition] }, entity, at + 1))
-      .map(({ name }) => name)
+    const names = cutOffBy(model, partition).map(({ name }) => name)
     if (names.length === 0)
       return { at, end, label: `${trace.localName(network)} is cut`, tone: 'loss' }
     const label = `${listOf(names.map(machineNamer(model.whole ?? model)))} cut off`

@@ -94,6 +94,10 @@ function withBusyWorkSummarised(model: LessonModel, { fromNs, struck }: FigurePl
   return { ...model, unfolded, overview: unfolded }
 }
 
+/** A build and other users send too many messages for an arrow each. */
+export const hasBusyWork = (model: LessonModel, { fromNs }: Pick<FigurePlan, 'fromNs'>): boolean =>
+  !!model.setup.otherUsers || hasBuild(model, { from: fromNs, to: Number.POSITIVE_INFINITY })
+
 function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): LessonModel {
   const model = valuedSession(whole)
   const first = model.trace.firstAt(plan.fromNs)
@@ -122,8 +126,7 @@ function reduce(whole: LessonModel, plan: FigurePlan, hasRoutine: boolean): Less
     return new Intervals(withoutOnlyFile(model, every))
   }
   const unfolded = chosen(model.unfolded)
-  const isBusy =
-    model.setup.otherUsers || hasBuild(model, { from: plan.fromNs, to: Number.POSITIVE_INFINITY })
+  const isBusy = hasBusyWork(model, plan)
   const detailed = {
     ...model,
     cards: model.cards.filter(isShown),

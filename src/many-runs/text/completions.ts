@@ -3,6 +3,7 @@ import { bindDocument } from '../../scenario/document/binding/bind.ts'
 import { applicableParameters } from '../../scenario/document/by-hand.ts'
 import type { Parameter, ScenarioDocument } from '../../scenario/document/document.ts'
 import {
+  DIRECTIONS,
   FAULT_EXAMPLES,
   FAULTS,
   type FaultName,
@@ -49,6 +50,7 @@ const OTHER_WORDS: Readonly<Record<string, string>> = {
   system: 'choose the system',
   set: 'change values',
   compare: 'draw a second run with other values',
+  time: 'choose the direction of the saved figure',
   caption: 'tell students about the line above',
   meanwhile: 'start with the line above',
   wait: 'wait for an event, or for some time',
@@ -199,6 +201,7 @@ export async function completeText(
   if (/(^|\s)#(?!\d)/.test(before)) return { from, options: [] }
   if (word === 'system')
     return { from, options: systems.map(({ id, title }) => ({ label: id, detail: title })) }
+  if (word === 'time') return { from, options: DIRECTIONS.map((label) => ({ label })) }
   if (word === 'set' || word === 'compare') {
     const options = assignments(document, word === 'set' ? '' : (parsed.set?.text ?? ''), rest)
     return { from: offset - rest.replace(/.*\s/, '').length, options }

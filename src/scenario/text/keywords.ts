@@ -66,7 +66,10 @@ export function orderProblem(line: string): string | undefined {
   )
 }
 
-export const HEADINGS = ['title', 'system', 'set', 'compare'] as const
+export const HEADINGS = ['title', 'system', 'set', 'compare', 'time'] as const
+
+/** What may follow the word `time`. */
+export const DIRECTIONS = ['down', 'right'] as const
 
 export const KEYWORDS: readonly string[] = [
   ...HEADINGS,

@@ -2,7 +2,7 @@
 import { ACTION_TABLE } from '../../simulation/trace/actions.ts'
 import { parseNames } from '../../simulation/trace/machine-names.ts'
 import { LIMITS } from '../document/limits.ts'
-import { faultNamed, HEADINGS, orderProblem } from './keywords.ts'
+import { DIRECTIONS, faultNamed, HEADINGS, orderProblem } from './keywords.ts'
 import { LineReader, readDuration, TIME_UNIT } from './line-reader.ts'
 import { readAct } from './parse-act.ts'
 import {
@@ -102,6 +102,9 @@ function readStep(reader: LineReader, { names, headings }: Context): Statement |
   return { start: start as Step['start'], isSetup, act }
 }
 
+export const directionOf = (words = ''): (typeof DIRECTIONS)[number] | undefined =>
+  DIRECTIONS.find((each) => each === words.toLowerCase())
+
 function readStatement(reader: LineReader, context: Context): Statement | string {
   const { word, rest } = reader
   if (rest.length > LINE_MAX) return `a line has at most ${LINE_MAX} characters, not ${rest.length}`
@@ -124,6 +127,8 @@ function readStatement(reader: LineReader, context: Context): Statement | string
       : `there is already a “${word}” line`
   if (word === 'title' && text.length > LIMITS.titleCharacters)
     return `a title has at most ${LIMITS.titleCharacters} characters, not ${text.length}`
+  if (word === 'time' && !directionOf(text))
+    return 'write “time down” or “time right”, to choose the way in which time runs in the figure'
   const mayBeEmpty = word === 'set' || word === 'title'
   return text || mayBeEmpty ? { word: keyword, text } : `something must follow “${word}”`
 }

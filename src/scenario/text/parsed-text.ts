@@ -84,6 +84,7 @@ export interface ParsedText {
   readonly system?: Heading | undefined
   readonly set?: Heading | undefined
   readonly compare?: Heading | undefined
+  readonly time?: Heading | undefined
   /** The captions before the first step. */
   readonly instruction: string
   readonly captions: readonly Heading[]

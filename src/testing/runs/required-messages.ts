@@ -96,7 +96,7 @@ export function requiredMessages(
     if (act.kind === 'strike' && frame && ns <= endNs)
       return [{ why: 'struck', name: text, oneOf: startsOf(trace, trace.find(frame)) }]
     const [, machine, verb] = /^wait until (\S+) (sends|receives) /.exec(text) ?? []
-    if (!machine || !verb || missing) return []
+    if (!machine || !verb || missing || ns > endNs) return []
     const oneOf = messagesAt(trace, ns, machine, verb).flatMap((each) => startsOf(trace, each))
     return unlessInSetup({ why: 'awaited', name: text, oneOf })
   })

@@ -1,11 +1,12 @@
 /** Says where a valid line does less than it seems to, or more. The editor and the command line both show this. */
 import type { Item } from '../../../analysis/lesson/model.ts'
+import { hasBusyWork } from '../../../analysis/timeline/scenario-session.ts'
 import { sandboxFigures } from '../../../explanation/picture-by-hand.ts'
 import { applicableParameters, runsShell } from '../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../scenario/document/document.ts'
 import { TEXT_MAX } from '../../../scenario/document/loading/plain.ts'
 import { holds, valuesOf } from '../../../scenario/document/parameters.ts'
-import { assignmentsIn, hiddenIn, parseText } from '../../../scenario/text/parse.ts'
+import { assignmentsIn, directionOf, hiddenIn, parseText } from '../../../scenario/text/parse.ts'
 import type { Heading, ParsedText, Step, TextLine } from '../../../scenario/text/parsed-text.ts'
 import type { ResolvedRun } from '../../../scenario/text/resolved-text.ts'
 import { networksOf } from '../../../simulation/trace/networks.ts'
@@ -96,6 +97,26 @@ const onOwnFigure = ({ hides }: ParsedText): Remark[] =>
     remark(line, 'not hidden', 'This system has a figure of its own, which ignores “hide”.'),
   )
 
+function onDirection(
+  document: ScenarioDocument,
+  text: string,
+  hasChart: boolean,
+  runs: readonly TextRun[],
+): Remark[] {
+  const { time } = parseText(text)
+  if (!time) return []
+  if (!hasChart)
+    return [
+      remark(time.line, 'no effect', 'This system has a figure of its own, which ignores “time”.'),
+    ]
+  const isBusy = ({ resolved, run }: TextRun): boolean =>
+    hasBusyWork(run.model, figurePlan(document, text, resolved, run))
+  const sentence = 'A figure with a build or with other users always goes to the right.'
+  return directionOf(time.text) === 'down' && runsShell(document) && runs.some(isBusy)
+    ? [remark(time.line, 'no effect', sentence)]
+    : []
+}
+
 function onSetup(parsed: ParsedText, resolved: ResolvedRun): Remark[] {
   const plain = plainLinesInSetup(parsed, resolved)
   const last = parsed.steps.findLast(({ isSetup }) => isSetup)
@@ -171,6 +192,7 @@ export function remarksOn(
     ...(compare ? onValues(document, compare, runs.slice(1)) : []),
     ...(compare ? onComparison(document, compare, runs) : []),
     ...(hasChart ? onHiding(document, text, parsed, runs) : onOwnFigure(parsed)),
+    ...onDirection(document, text, hasChart, runs),
     ...onSetup(parsed, main.resolved),
     ...onInstruction(parsed),
     ...steps.flatMap((step, i) => runs.flatMap((own) => onStep(step, i, own) ?? []).slice(0, 1)),

@@ -16,6 +16,8 @@ import type {
   Table,
 } from '../../../analysis/lesson/figure.ts'
 import type { Item, Status } from '../../../analysis/lesson/model.ts'
+import type { ColumnLayout } from './downward/layout.ts'
+import type { Story } from './downward/story.ts'
 import type { Moment } from './moment.ts'
 import type { Ray } from './sequence/arrows.ts'
 import type { Slot } from './sequence/grid.ts'
@@ -71,6 +73,13 @@ export interface DrawnDiagram {
   readonly slots: readonly (Slot & { readonly rays: readonly Ray[] })[]
 }
 
+/** A scenario's figure in which time runs downwards. */
+export interface DrawnColumns {
+  readonly type: 'columns'
+  readonly story: Story
+  readonly layout: ColumnLayout
+}
+
 export interface DrawnFlights {
   readonly type: 'flights'
   readonly flights: readonly { readonly item: Item }[]
@@ -91,6 +100,7 @@ export type Drawn =
   | DrawnMachine
   | DrawnLink
   | DrawnDiagram
+  | DrawnColumns
   | DrawnFlights
   | DrawnTimeline
   | { readonly type: 'sentence'; readonly text: string }

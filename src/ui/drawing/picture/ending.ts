@@ -13,6 +13,12 @@ const outcomeSize = (width: number): number =>
   width < 560 ? 14 : clamp(Math.round(width / 52), 17, 32)
 const lineHeight = (size: number): number => size + 4
 
+/** The plan with all that stands in its footnote at an instant. */
+export function withFullNote(plan: FigurePlan, ns: number, omissions = plan.note): FigurePlan {
+  const note = [plan.faultLinesAt(ns), plan.absences, omissions].filter(Boolean).join(' ')
+  return { ...plan, note }
+}
+
 /** It has room for the final outcome from the start, so that the chart above it never moves. */
 export function drawEnding(width: number, plan: FigurePlan, cursor: Cursor, scale = ''): Sketch {
   const [size, room] = [outcomeSize(width), width - 2 * MARGIN]

@@ -1,15 +1,17 @@
 /** Draws a scenario's whole figure. Only a scenario loads this, so it is passed to the picture with the step. */
 import type { FigurePlan } from '../../../analysis/lesson/figure-plan.ts'
+import type { LessonModel } from '../../../analysis/lesson/model.ts'
 import { ownOmissions } from '../../../analysis/lesson/own-omissions.ts'
 import { scenarioSession } from '../../../analysis/timeline/scenario-session.ts'
 import { cached } from '../../../base/cached.ts'
 import { LruCache } from '../../../base/lru-cache.ts'
-import { drawEnding } from './ending.ts'
+import { drawEnding, withFullNote } from './ending.ts'
 import { keptSize, type PictureBox } from './kept-size.ts'
 import { sizeBeforeZoom } from './legible-height.ts'
 import { type PictureRun, type WholeFigure, withBeside } from './moment.ts'
 import { type Panel, type PictureSize, scaleFor, sceneOf } from './scene.ts'
-import { addWholeDiagram, keyOf } from './sequence/whole-diagram.ts'
+import { keyOfSigns, plannedModel } from './sequence/planned-items.ts'
+import { addWholeDiagram } from './sequence/whole-diagram.ts'
 
 const SIZES_KEPT = 16
 
@@ -49,6 +51,12 @@ function sizeOf(runs: readonly PictureRun[], box: PictureBox): PictureSize {
   return size
 }
 
+const keyOf = cached((plan: FigurePlan) =>
+  cached((model: LessonModel): string =>
+    keyOfSigns(plannedModel(plan)(model), model.trace.firstAt(plan.endNs + 1)),
+  ),
+)
+
 const WHOLE_FIGURE: WholeFigure = {
   sizeOf,
   addDiagram: addWholeDiagram,
@@ -58,9 +66,8 @@ const WHOLE_FIGURE: WholeFigure = {
     // A system's own figure, such as a ring, chooses what it draws, so the plan's omissions are not its own.
     const omissions =
       figures?.includes('sequence') === false ? ownOmissions(model, figures, plan.endNs) : plan.note
-    const note = [plan.faultLinesAt(time), plan.absences, omissions].filter(Boolean).join(' ')
     const scale = isDiagram ? `Not to scale.${keyOf(plan)(model)}` : ''
-    return drawEnding(width, { ...plan, note }, { time, ordinal: -1 }, scale)
+    return drawEnding(width, withFullNote(plan, time, omissions), { time, ordinal: -1 }, scale)
   },
 }
 

@@ -1,20 +1,18 @@
 /** The saved figure of the scenario on screen. */
 
-import type { Cursor } from '../../../simulation/trace/cursor.ts'
 import { loadLessonModel } from '../../drawing/picture/load-model.ts'
 import type { AppState, RunView } from '../../store/app-state.ts'
 import { cursorIn } from '../../store/pictures/other-cursor.ts'
 import type { Figure } from './figure/fitted-figure.ts'
-import { type FigureRun, scenarioFigure } from './figure/scenario-figure.ts'
+import { type FigureRun, type FigureSource, scenarioFigure } from './figure/scenario-figure.ts'
 
 /** It ends at `cursor`, and has the second run of the text's `compare` line, if that is on screen. */
 export async function figureHere(
   state: AppState,
   {
     cursor,
-    hasMachines,
-    title,
-  }: { readonly cursor: Cursor; readonly hasMachines: boolean; readonly title: string },
+    ...choices
+  }: Pick<FigureRun, 'cursor'> & Pick<FigureSource, 'hasMachines' | 'title' | 'isForSlide'>,
 ): Promise<Figure> {
   const { document, run, other, comparison, ownScenario } = state
   const isCompared = comparison?.kind === 'text'
@@ -32,5 +30,5 @@ export async function figureHere(
   }
   const runs = [await figureRun(run, main)]
   if (isCompared && other) runs.push(await figureRun(other, compared))
-  return scenarioFigure({ document, title, text, runs, hasMachines })
+  return scenarioFigure({ document, text, runs, ...choices })
 }

@@ -24,7 +24,7 @@ import { openingOnScreen } from './walk-lesson.ts'
 function figureOfPage(own: AppState, ns: number): Promise<Figure> {
   const hasBegun = actionsOf(own).some(({ time }) => time <= ns)
   const cursor = { time: hasBegun ? restAfterNs(own, ns - 1) : ns, ordinal: -1 }
-  return figureHere(own, { cursor, hasMachines: !hasBegun, title: '' })
+  return figureHere(own, { cursor, hasMachines: !hasBegun, title: '', isForSlide: true })
 }
 
 /** The lesson on screen as students get it: its parts if a lecture has changed it, or else its start. A teacher's challenge is one part. */

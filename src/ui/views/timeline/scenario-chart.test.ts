@@ -20,6 +20,7 @@ async function saved(text) {
       cursor: { time: resolved.endNs, ordinal: -1 },
     })),
     hasMachines: false,
+    isForSlide: true,
   })
   const { sketch } = panels.find((panel) => panel.sketch.rows.length > 0)
   return {

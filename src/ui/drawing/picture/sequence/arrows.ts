@@ -6,7 +6,7 @@ import {
   partitionsAt,
   sideOf,
 } from '../../../../analysis/lesson/cable.ts'
-import type { Item, LessonNode } from '../../../../analysis/lesson/model.ts'
+import type { Item, LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
 import { NONE } from '../../../../simulation/trace/record.ts'
 import { drawFailure } from '../failures.ts'
 import type { Moment } from '../moment.ts'
@@ -26,7 +26,7 @@ import { NOTE_TYPE, textWidth } from '../text.ts'
 import { TONES } from '../tones.ts'
 import { crosses, type Grid, type Line, laneY, pointAt, type Slot } from './grid.ts'
 import { touches } from './labels.ts'
-import type { Lanes } from './lanes.ts'
+import type { LanePlaces } from './lanes.ts'
 import type { Layout } from './layout.ts'
 
 export interface Ray {
@@ -59,7 +59,7 @@ const UNDER_WAY_SLANT = 4
 /** The lane just beyond a partition that stops a message on its way to `to`. */
 function laneBeyondPartition(
   { model }: Moment,
-  grid: Lanes,
+  grid: LanePlaces,
   { node }: Item,
   to: LessonNode,
   arrives: number,
@@ -81,10 +81,10 @@ function laneBeyondPartition(
   return own + direction * distance
 }
 
-/** The height at which an arrow ends: on its receiver's lane, just short of it, before a partition's line, or beside a sender that crashed. */
+/** Where across the lanes an arrow ends: on its receiver's lane, just short of it, before a partition's line, or beside a sender that crashed. */
 export function endOf(
   moment: Moment,
-  grid: Lanes,
+  grid: LanePlaces,
   item: Item,
   arrival: Item['arrivals'][number],
 ): number {
@@ -108,6 +108,18 @@ export function endOf(
   return y + side * short
 }
 
+export function failureWord(
+  { outages, trace }: LessonModel,
+  item: Item,
+  { to, at, lost }: Item['arrivals'][number],
+  fate: Fate,
+): string | undefined {
+  if (fate === 'lost' && isCutShort(trace, item)) return CUT_SHORT
+  // A machine that is back still misses a frame whose beginning it has not heard.
+  const isBack = outages.every(({ host, end }) => host !== to.host || end < at)
+  return fate === 'cut off' || (lost === 'host down' && isBack) ? fate : lost
+}
+
 /** The part of an arrow to the right of an edge, if that has room for a head. */
 function clipped(ray: Ray, left: number): Ray[] {
   const [from, to] = ray.line
@@ -128,11 +140,7 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
     const fate = at < prefix ? fateOf(moment.model, item, arrival) : undefined
     const to: Point = [endXs[i] ?? x, grid.endOf(item, arrival)]
     const side = Math.sign(own - grid.laneOf(node))
-    // A machine that is back still misses a frame whose beginning it has not heard.
-    const isBack = moment.model.outages.every(({ host, end }) => host !== node.host || end < at)
-    const isPlain = fate === 'cut off' || (arrival.lost === 'host down' && isBack)
-    const isUnsent = fate === 'lost' && isCutShort(moment.model.trace, item)
-    const lost = isUnsent ? CUT_SHORT : isPlain ? fate : fate && arrival.lost
+    const lost = fate && failureWord(moment.model, item, arrival, fate)
     const lastGap = Math.abs(to[1] - grid.y(2 * grid.laneOf(node) + side))
     const least = SHORTEST_ARROW / Math.hypot(to[0] - x, to[1] - from[1])
     const flown = at < prefix ? 1 : Math.max(least, (playhead - x) / Math.max(1, to[0] - x))
@@ -173,7 +181,8 @@ export function raysOf(moment: Moment, layout: Layout, slot: Slot, playhead: num
 
 export const pathOf = ({ line, tip, wait }: Ray): string => pathThrough(line[0], tip, ...wait)
 
-const strokeOf = ({ tone }: Item): string => (tone === 'muted' ? 'edge' : TONES[tone].stroke)
+export const strokeOf = ({ tone }: Pick<Item, 'tone'>): string =>
+  tone === 'muted' ? 'edge' : TONES[tone].stroke
 
 export function drawRay(
   sketch: Sketch,

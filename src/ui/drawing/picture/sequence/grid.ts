@@ -94,7 +94,11 @@ export interface Spacing {
 }
 
 /** On a shared lane a label also names its machine. */
-export function textOf({ item, source, group, text }: Entry, grid: Grid, prefix: number): string {
+export function textOf(
+  { item, source, group, text }: Entry,
+  grid: Pick<Grid, 'all' | 'laneOf'>,
+  prefix: number,
+): string {
   const stage = latest(item.stages ?? [], prefix)
   if (stage) return stage.text
   const isShared = !item.node.isTrack && (grid.all[grid.laneOf(item.node)]?.length ?? 0) > 1

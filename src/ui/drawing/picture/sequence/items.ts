@@ -54,7 +54,7 @@ interface Placed extends Slot {
   readonly ahead: Box | undefined
 }
 
-function staged(item: Item, { model, prefix }: Moment): Item {
+export function staged(item: Item, { model, prefix }: Moment): Item {
   // A forced write is dashed until it is complete, as its record on the disk is.
   const written = item.type === 'mark' ? writeEndOf(model.trace, item.at) : undefined
   if (written !== undefined && written >= prefix) return { ...item, tone: 'pending' }

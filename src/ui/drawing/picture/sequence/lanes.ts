@@ -27,6 +27,9 @@ export interface Lanes {
   laneOf(node: LessonNode): number
 }
 
+/** Where the lanes lie across the direction of time. If that runs downwards, `y` gives their distances from the left edge. */
+export type LanePlaces = Pick<Lanes, 'all' | 'y' | 'laneOf'>
+
 export const LANE_PITCH = 36
 /** For two lanes, three, and more. */
 const WIDEST_PITCHES = [290, 210, 170]

@@ -104,8 +104,8 @@ export function longWaits(
       at <= bar.end &&
       bar.end !== NONE &&
       time(bar.end) - time(bar.at) <= 2 * duration
-    const isExplained = !barsAreStates && items.some(isWork)
-    return duration < least || isExplained ? [] : { since, at, endTime, duration }
+    const isNoWait = duration < least || (!barsAreStates && items.some(isWork))
+    return isNoWait ? [] : { since, at, endTime, duration }
   })
   const shortest = Math.min(...pauses.map(({ duration }) => duration).filter((ns) => ns >= major))
   return pauses.flatMap(({ duration, ...pause }) => {
@@ -116,8 +116,8 @@ export function longWaits(
   })
 }
 
-/** The major waits on a page of a history, whose left edge is the record `first`. A fold's count stands for the waits within it. */
-export function waitsOnPage(
+/** The waits among folded items, from the record `first` on. A fold's count stands for the waits within it. */
+export function waitsAmongFolds(
   trace: Trace,
   items: readonly Item[],
   range: Pick<Range, 'first' | 'prefix'>,
@@ -133,10 +133,13 @@ export function waitsOnPage(
     at: Math.max(item.at, range.first),
   }))
   return longWaits(trace, drawn, range, barsAreStates).filter(
-    ({ since, at, isMinor }) =>
-      !isMinor && !folds.some((fold) => fold.at <= since && at <= fold.last.at),
+    ({ since, at }) => !folds.some((fold) => fold.at <= since && at <= fold.last.at),
   )
 }
+
+/** A page of a history has room only for the major waits. */
+export const waitsOnPage: typeof waitsAmongFolds = (...given) =>
+  waitsAmongFolds(...given).filter(({ isMinor }) => !isMinor)
 
 /**
  * Sets of messages that different lanes send together: replies to one receiver at practically the same instant, and

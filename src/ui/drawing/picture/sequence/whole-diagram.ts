@@ -1,17 +1,9 @@
 /** Draws a scenario's Diagram as its plan says: the lanes and messages that it keeps, in as many rows as they need. */
 
-import { fateOf } from '../../../../analysis/lesson/cable.ts'
-import { withDiscards } from '../../../../analysis/lesson/discards.ts'
-import { failedOperations } from '../../../../analysis/lesson/failed-operations.ts'
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
 import { finalHeals } from '../../../../analysis/lesson/final-heals.ts'
-import { forcedTimeouts } from '../../../../analysis/lesson/forced-timeouts.ts'
-import { withLateLabels } from '../../../../analysis/lesson/late-copies.ts'
-import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
-import { withNamedReceiver } from '../../../../analysis/lesson/named-receivers.ts'
+import type { LessonModel } from '../../../../analysis/lesson/model.ts'
 import { byRecord, Intervals } from '../../../../analysis/lesson/sorted.ts'
-import { among } from '../../../../analysis/lesson/subject.ts'
-import { isUsed } from '../../../../analysis/sandbox/drawn-model.ts'
 import { cached } from '../../../../base/cached.ts'
 import { countBelow } from '../../../../base/search.ts'
 import { NONE } from '../../../../simulation/trace/record.ts'
@@ -22,6 +14,7 @@ import type { Size } from '../scene.ts'
 import type { Box } from '../sketch.ts'
 import { drawSequence } from './diagram.ts'
 import { FOOTER, NARROW_DIAGRAM, PHASE_BAR } from './layout.ts'
+import { plannedModel } from './planned-items.ts'
 import {
   type Division,
   LARGE,
@@ -41,62 +34,16 @@ const WIDE_FIGURE = 1500
 /** Above the first lane and below the last. */
 const LANE_ENDS = 46
 
-/** Without a `setup` line, each lane begins with its latest mark, such as `leader, term 1`. */
-function itemsInView({ unfolded, trace, setup }: LessonModel, plan: FigurePlan): Item[] {
-  const first = trace.firstAt(plan.fromNs)
-  const earlier = unfolded.all.filter(({ at, type }) => at < first && type === 'mark')
-  const states = setup.protocol && !plan.hasSetup ? earlier : []
-  const latest = new Set(new Map(states.map((item) => [item.node, item])).values())
-  return unfolded.all.filter(
-    (item) =>
-      plan.draws(item) &&
-      (item.at >= first || latest.has(item) || (item.type === 'span' && item.end > first)),
-  )
-}
-
+/** A partition's line can end only at an event, so a heal that none follows gets a mark. */
 const drawnModel = cached((plan: FigurePlan) =>
-  cached((model: LessonModel): LessonModel => {
-    const marks = plan.marks.flatMap(({ at, host, label }): Item[] => {
-      const node = model.lanes.find((lane) => lane.host === host && !lane.isTrack)
-      return node && label
-        ? [{ type: 'mark', at, end: at, node, label, tone: 'loss', entity: host, arrivals: [] }]
-        : []
-    })
-    const isInView = ({ at }: Item): boolean => model.trace.time(at) >= plan.fromNs
-    const events = [
-      // A timeout shares its record with the bar that it causes, and must stand before that.
-      ...forcedTimeouts(model).filter(isInView),
-      ...itemsInView(model, plan)
-        .map((item) => withNamedReceiver(model, plan, withDiscards(model.trace, item)))
-        .map((item) => withLateLabels(model.trace, plan, item)),
-      ...failedOperations(model).filter(isInView),
-      ...marks,
-    ].sort(byRecord)
-    const all = [...events, ...finalHeals(model, events, plan.endNs)].sort(byRecord)
-    const unfolded = new Intervals(among(all, ({ host }) => !plan.omittedHosts.includes(host)))
-    const kept = { ...model, unfolded, items: unfolded, hidden: { lanes: [], items: false } }
-    const lanes = model.lanes.filter(
-      (lane) =>
-        !plan.omittedHosts.includes(lane.host) &&
-        (model.cards.includes(lane) || isUsed(kept, lane, NONE)),
+  cached((given: LessonModel): LessonModel => {
+    const model = plannedModel(plan)(given)
+    const { all } = model.unfolded
+    const heals = finalHeals(given, all, plan.endNs).filter(({ node }) =>
+      model.lanes.includes(node),
     )
-    return { ...kept, lanes }
-  }),
-)
-
-/** Explains the signs that have no word beside them, if the figure has any. */
-export const keyOf = cached((plan: FigurePlan) =>
-  cached((model: LessonModel): string => {
-    const end = model.trace.firstAt(plan.endNs + 1)
-    const { all } = drawnModel(plan)(model).unfolded
-    const has = (test: (item: Item, arrival: Item['arrivals'][number]) => boolean): boolean =>
-      all.some((item) => item.arrivals.some((each) => each.at < end && test(item, each)))
-    const isCutOff = has((item, each) => fateOf(model, item, each) === 'cut off')
-    const waits = has((_, { taken }) => taken !== undefined)
-    return [
-      isCutOff ? ' Two bars end a message that is cut off.' : '',
-      waits ? ' From a small circle on, a message waits for its receiver.' : '',
-    ].join('')
+    const unfolded = new Intervals([...all, ...heals].sort(byRecord))
+    return { ...model, unfolded, items: unfolded }
   }),
 )
 
@@ -159,6 +106,12 @@ function divisionOf(whole: Whole, { width, height }: Size, isEnlarged: boolean):
   return heights
     .map((least) => severalRows(whole, { width, height: least }, isSaved ? LARGE[1] : undefined))
     .reduce((lowest, each) => (heightOf(each) < heightOf(lowest) ? each : lowest))
+}
+
+/** Whether a saved figure of this width needs no further row. It is much cheaper to tell than to lay the rows out. */
+export function fitsOneRow(moment: Moment, plan: FigurePlan, width: number): boolean {
+  const whole = wholeOf(moment, plan)
+  return singleRow(whole, { width, height: heightAt(whole, PITCHES.saved) }, LARGE) !== undefined
 }
 
 /** Compared runs have one scale. If `part` is too low, the rows shrink, and their first sketch says by how much. */

@@ -4,8 +4,6 @@
  */
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
 import type { Item } from '../../../../analysis/lesson/model.ts'
-import { indexesOf } from '../../../../analysis/lesson/records.ts'
-import { foldRepeats } from '../../../../analysis/lesson/repeats.ts'
 import { byRecord } from '../../../../analysis/lesson/sorted.ts'
 import { countWhile } from '../../../../base/search.ts'
 import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
@@ -17,6 +15,7 @@ import type { Selection } from './groups.ts'
 import { foldName } from './history.ts'
 import { gridOf, type Layout } from './layout.ts'
 import { MOST_IN_VIEW, rightEdge, roundEnd, roundStart } from './page-items.ts'
+import { struckMatches, withFolds } from './planned-items.ts'
 import { knownBefore } from './sandbox-layout.ts'
 import { waitsOnPage } from './timing.ts'
 
@@ -94,23 +93,14 @@ function selectionOf(whole: Whole, items: readonly Item[], [first, end]: Row): S
     waits: waitsOnPage(trace, drawn, { first: from, prefix: until }, !!setup.protocol),
     until,
     gaps: [],
-    // Items with a match share no label with their neighbours.
-    matchesOf: ({ at, type }) =>
-      type === 'message' && whole.plan.struck.includes(at) ? [`${at}`] : [],
+    matchesOf: struckMatches(whole.plan),
   }
 }
 
-function folded({ model, show }: Moment, plan: FigurePlan, items: readonly Item[]): Item[] {
-  const { trace, phases } = model
-  const records = [
-    ...indexesOf(trace, 'intervention'),
-    ...plan.struck.flatMap((at) => [at, at + 1]),
-  ]
-  const barriers = [...phases, ...records.map((at) => ({ at }))].sort(byRecord)
-  return foldRepeats(items, { barriers, spans: true, fewest: 3 }).flatMap(
+const folded = ({ model, show }: Moment, plan: FigurePlan, items: readonly Item[]): Item[] =>
+  withFolds(model, plan, items).flatMap(
     (item) => (show.history?.opened?.includes(foldName(item)) && item.repeats) || item,
   )
-}
 
 function choicesOf({ moment, plan, until }: Whole): (readonly Item[])[] {
   const items = moment.model.unfolded.all.filter(({ at }) => at < until)

@@ -9,7 +9,8 @@ import { groupBy } from '../../../../base/group-by.ts'
 import { countWhile } from '../../../../base/search.ts'
 import { joinWithAnd } from '../../../../base/words.ts'
 import { NONE, type RecordIndex } from '../../../../simulation/trace/record.ts'
-import type { Drawn, DrawnDiagram, DrawnFlights, DrawnTimeline } from '../drawn.ts'
+import type { StoryEvent } from '../downward/story.ts'
+import type { Drawn, DrawnColumns, DrawnDiagram, DrawnFlights, DrawnTimeline } from '../drawn.ts'
 import { textOf } from '../sequence/grid.ts'
 import { timesRepeated } from '../sequence/sandbox-events.ts'
 import { timeText } from '../sequence/time-axis.ts'
@@ -246,6 +247,49 @@ export function diagramWords(diagram: DrawnDiagram, all: readonly Drawn[]): Bloc
     ...inOrder(lines, time),
     ...slots.flatMap(({ item }) => openLines(item, moment.prefix)),
     ...(axis ? [`The cursor is at ${timeText(axis, Math.max(0, moment.time - axis.from))}.`] : []),
+  ]
+}
+
+function storyLines(event: StoryEvent, until: RecordIndex): Line[] {
+  const line = (text: string): Line[] => [{ at: event.at, text }]
+  switch (event.type) {
+    case 'send':
+      return event.arrow.items.flatMap((item) => {
+        const [sent, ...arrivals] = messageLines(labelled(item, event.arrow.label), until)
+        return [{ ...(sent as Line), at: Math.max(event.at, item.at) }, ...arrivals]
+      })
+    case 'box':
+      return line(
+        event.item.type === 'span'
+          ? `On ${event.node.name}, “${event.text}” begins.`
+          : withDetails(`${event.node.name}: ${event.text}`, event.tone === 'pending' && 'dashed'),
+      )
+    case 'end of bar':
+      return line(`On ${event.bar.node.name}, the bar “${event.text}” ends.`)
+    case 'rule':
+      return line(`Across all lanes: ${event.text}.`)
+    case 'wait':
+      return line(`A wait of ${event.text} follows.`)
+    case 'round':
+      return line(`A frame begins: ${event.text}.`)
+    case 'end of round':
+      return line('The frame ends.')
+    default:
+      return []
+  }
+}
+
+export function columnsWords({ story: { events, until } }: DrawnColumns): Block[] {
+  const messages = events.flatMap((event) =>
+    event.type === 'send' ? event.arrow.items.map((item) => labelled(item, event.arrow.label)) : [],
+  )
+  return [
+    'Time runs downwards.',
+    ...inOrder(
+      events.flatMap((event) => storyLines(event, until)),
+      () => '',
+    ),
+    ...messages.flatMap((item) => openLines(item, until)),
   ]
 }
 

@@ -14,7 +14,7 @@ import {
   withDetails,
 } from './blocks.ts'
 import * as charts from './charts.ts'
-import { diagramWords, flightsWords, timelineWords } from './events.ts'
+import { columnsWords, diagramWords, flightsWords, timelineWords } from './events.ts'
 import { highlightedWords } from './highlighted.ts'
 import { machinesWords } from './machines.ts'
 import { spaceTimeWords } from './signals.ts'
@@ -44,6 +44,7 @@ const KINDS: { readonly [T in Drawn['type']]: Words<T> } = {
   layers: structures.layersWords,
   message: structures.messageWords,
   diagram: (diagram, { drawn }) => diagramWords(diagram, drawn),
+  columns: columnsWords,
   flights: flightsWords,
   timeline: timelineWords,
   heading: ({ label, slots }) =>

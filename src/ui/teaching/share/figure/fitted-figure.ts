@@ -52,7 +52,11 @@ function heightOf(runs: readonly PictureRun[]): number {
   return sum(runs.map(({ title }) => (title ? TITLE : 0) + DIAGRAM_CHROME + lanes * LANE_HEIGHT))
 }
 
-function withHeading(title: string, { width, height }: Size, panels: readonly Panel[]): Figure {
+export function withHeading(
+  title: string,
+  { width, height }: Size,
+  panels: readonly Panel[],
+): Figure {
   if (!title) return { title, width, height, panels }
   // A wide figure is shown smaller, so its title grows.
   const scale = Math.max(1, width / TITLE_WIDTH)
@@ -68,7 +72,10 @@ function withHeading(title: string, { width, height }: Size, panels: readonly Pa
   return { title, width, height: height + added, panels: [heading, ...below] }
 }
 
-function fittedSize(runs: readonly PictureRun[]): PictureSize {
+export const isWholeAt = (runs: readonly PictureRun[], width: number): boolean =>
+  sceneOf(runs, undefined, { width, height: heightOf(runs) }).every(isWhole)
+
+function fittedSize(runs: readonly PictureRun[], isOneRow: boolean): PictureSize {
   if (runs.some(({ chart, step }) => !chart && !step?.figures?.includes('sequence')))
     return { ...WITHOUT_LANES, height: runs.length * WITHOUT_LANES.height }
   const height = heightOf(runs)
@@ -76,7 +83,7 @@ function fittedSize(runs: readonly PictureRun[]): PictureSize {
   for (width of WIDTHS) {
     panels = sceneOf(runs, undefined, { width, height })
     const wraps = panels.some(({ sketch }) => sketch.range?.continuesBelow)
-    if (panels.every(isWhole) && (!wraps || width >= WIDEST_ROW)) break
+    if (panels.every(isWhole) && (!wraps || (width >= WIDEST_ROW && !isOneRow))) break
   }
   const extra = Math.ceil(lackedHeight(panels))
   return { width, height: height + extra, extra }
@@ -86,8 +93,9 @@ export function fittedFigure(
   title: string,
   runs: readonly PictureRun[],
   hasMachines: boolean,
+  isOneRow = false,
 ): Figure {
-  const size = fittedSize(runs)
+  const size = fittedSize(runs, isOneRow)
   const charts = sceneOf(runs, undefined, size)
   return hasMachines
     ? withHeading(title, ...withMachines(runs, size, charts))

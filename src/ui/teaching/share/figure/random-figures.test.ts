@@ -1,5 +1,6 @@
 // @slow
 // The figures of random texts draw the messages that their runs require. What is required is read from the trace alone.
+// Downwards, they draw the same items as to the right, in their causal order, and legibly.
 import { afterAll, expect, test } from 'vitest'
 import { eventSentences } from '../../../../analysis/sandbox/named-events.ts'
 import { TextMemory } from '../../../../many-runs/text/memory.ts'
@@ -7,13 +8,14 @@ import { hasSandbox } from '../../../../scenario/document/by-hand.ts'
 import { library } from '../../../../scenario/registry/catalogue.ts'
 import { RandomStream } from '../../../../simulation/engine/random.ts'
 import { sampleOfLessons, spreadSeeds } from '../../../../testing/harness/sweep-size.ts'
+import { columnsIn, downwardProblems } from '../../../../testing/pictures/downward-problems.ts'
 import { randomLine, randomOperation } from '../../../../testing/runs/random-lines.ts'
 import { requiredMessages } from '../../../../testing/runs/required-messages.ts'
 import { resolvedText } from '../../../../testing/runs/resolved-text.ts'
 import { savedFigure } from '../../../../testing/runs/saved-figure.ts'
 
 const LINES = 5
-const reached = { request: 0, struck: 0, awaited: 0 }
+const reached = { request: 0, struck: 0, awaited: 0, downward: 0, lateArrows: 0 }
 
 /** The first records of the messages that have an arrow, or that an arrow's count stands for. */
 function arrowsIn(sketches) {
@@ -29,7 +31,7 @@ function arrowsIn(sketches) {
 }
 
 async function check(text, memory = new TextMemory()) {
-  const { sketches, run, resolved, steps } = await savedFigure(text, memory)
+  const { sketches, downward, run, resolved, steps } = await savedFigure(text, memory)
   // A system's own figure, such as a ring, has no lanes.
   if (!sketches.some(({ drawn }) => drawn.some(({ type }) => /diagram|timeline/.test(type)))) return
   const arrows = arrowsIn(sketches)
@@ -40,6 +42,12 @@ async function check(text, memory = new TextMemory()) {
     missing.map(({ why, name }) => `${why}: ${name}`),
     text,
   ).toEqual([])
+  const sketch = (await downward()).find(columnsIn)
+  // A build has only its Timeline.
+  if (!sketch) return expect(text).toMatch(/\bmake\b/)
+  expect(downwardProblems(sketch, sketches), text).toEqual([])
+  reached.downward++
+  reached.lateArrows += columnsIn(sketch).layout.rays.filter(({ path }) => path.length > 2).length
 }
 
 /** Few random lines wait for a message, so each text ends with one that does. */
@@ -81,6 +89,7 @@ test.each([
   'raft-log\nset servers=5\nC1 write 1\nisolate S1 S2\nC1 write 2\ncrash S3\nheal\nC2 read',
   'raft-log\nsetup S2 write 1\nS2 write 4\nwait until S1 receives heartbeat',
   'primary-backup\nset replication=asynchronous\nC1 write 1\nhold FORWARD\ncrash S1\nC2 read',
+  'paxos\nP1 propose X\nhold ACCEPT\nP2 propose Y\nrelease ACCEPT',
   'whole-system\nW1 echo 1 > a\nwait until W1 receives ACK',
 ])('the figure of %j has the messages that it needs', (text) => check(`system ${text}`))
 

@@ -4,6 +4,7 @@ import { figurePlan } from '../../../../many-runs/text/results/figure-plan.ts'
 import type { PlannedRun } from '../../../../many-runs/text/results/outcome.ts'
 import { runsShell } from '../../../../scenario/document/by-hand.ts'
 import type { ScenarioDocument } from '../../../../scenario/document/document.ts'
+import { directionOf, parseText } from '../../../../scenario/text/parse.ts'
 import type { ResolvedRun } from '../../../../scenario/text/resolved-text.ts'
 import type { Cursor } from '../../../../simulation/trace/cursor.ts'
 import { loadGraphLayout } from '../../../drawing/picture/machines/graph-layout.ts'
@@ -12,6 +13,8 @@ import { withPlan } from '../../../drawing/picture/whole-figure.ts'
 import { describeValues, differingValues } from '../../../store/changes/values.ts'
 import { sandboxStep } from '../../../store/pictures/sandbox-focus.ts'
 import { withChart } from '../../../views/timeline/still-chart.ts'
+import { runsDownwards } from './direction.ts'
+import { downwardFigure } from './downward-figure.ts'
 import { type Figure, fittedFigure } from './fitted-figure.ts'
 
 export interface FigureRun {
@@ -29,6 +32,8 @@ export interface FigureSource {
   /** The main run, and then the compared one. */
   readonly runs: readonly FigureRun[]
   readonly hasMachines: boolean
+  /** A slide and a page of a handout are wider than high, so their figures always go to the right. */
+  readonly isForSlide?: boolean | undefined
 }
 
 function pictureOf(
@@ -56,12 +61,23 @@ function pictureOf(
   return runsShell(document) ? withChart(picture, 'timeline', { isLive: true }) : picture
 }
 
+function atEnd({ cursor, resolved, run }: FigureRun): FigureRun {
+  const isEarlier = resolved && cursor.time < resolved.endNs
+  return { run, resolved, cursor: isEarlier ? { time: resolved.endNs, ordinal: -1 } : cursor }
+}
+
+const picturesOf = (source: FigureSource): PictureRun[] =>
+  source.runs.map((run, i) => pictureOf(source, run, i))
+
 export async function scenarioFigure(source: FigureSource): Promise<Figure> {
-  const { title, runs, hasMachines } = source
+  const { title, text = '', runs, hasMachines, isForSlide } = source
   if (runs.some(({ run }) => run.model.setup.networks)) await loadGraphLayout()
-  return fittedFigure(
-    title,
-    runs.map((run, i) => pictureOf(source, run, i)),
-    hasMachines,
-  )
+  const pictures = picturesOf(source)
+  if (isForSlide) return fittedFigure(title, pictures, hasMachines)
+  const ends = runs.map(atEnd)
+  const isAtEnd = ends.every(({ cursor }, i) => cursor === runs[i]?.cursor)
+  const asked = directionOf(parseText(text).time?.text)
+  return runsDownwards(isAtEnd ? pictures : picturesOf({ ...source, runs: ends }), asked)
+    ? downwardFigure(title, pictures, hasMachines)
+    : fittedFigure(title, pictures, hasMachines, asked === 'right')
 }

@@ -3,15 +3,15 @@
 import type { PictureRun } from '../../../drawing/picture/moment.ts'
 import { type Panel, type Size, sceneOf } from '../../../drawing/picture/scene.ts'
 
-const ROOM = { width: 900, height: 340 }
+export const MACHINES_ROOM = { width: 900, height: 340 }
 
 /** The machines that the chart omits are faded. */
-function machinesOf({ model, cursor, step }: PictureRun, width: number): Panel[] {
+export function machinesOf({ model, cursor, step }: PictureRun, width: number): Panel[] {
   const omitted = step?.show?.plan?.omittedHosts ?? []
   const machines = model.cards.flatMap(({ host, name }) => (omitted.includes(host) ? [] : name))
   const show = { ...step?.show, cards: true, ...(omitted.length > 0 && { machines }) }
   const run = { model, cursor, step: { to: cursor, figures: ['topology'], show } }
-  const room = { ...ROOM, width: Math.min(width, ROOM.width) }
+  const room = { ...MACHINES_ROOM, width: Math.min(width, MACHINES_ROOM.width) }
   return sceneOf([run], undefined, room).map((panel) => ({
     ...panel,
     x: panel.x + (width - room.width) / 2,
@@ -26,13 +26,13 @@ export function withMachines(
   const panels = runs.flatMap((run, i) => {
     const own = charts.filter(({ comparedRun }) => comparedRun === i + 1)
     const moved = (some: readonly Panel[], by: number): Panel[] =>
-      some.map((panel) => ({ ...panel, y: panel.y + i * ROOM.height + by }))
+      some.map((panel) => ({ ...panel, y: panel.y + i * MACHINES_ROOM.height + by }))
     const headings = run.title ? 1 : 0
     return [
       ...moved(own.slice(0, headings), 0),
       ...moved(machinesOf(run, width), own[headings]?.y ?? 0),
-      ...moved(own.slice(headings), ROOM.height),
+      ...moved(own.slice(headings), MACHINES_ROOM.height),
     ]
   })
-  return [{ width, height: height + runs.length * ROOM.height }, panels]
+  return [{ width, height: height + runs.length * MACHINES_ROOM.height }, panels]
 }
