@@ -286,7 +286,8 @@ function describeCommand(
           : `${label} fails on ${host}: ${told}`,
       ),
       words: end.status === INTERRUPTED ? `stopped after ${time}` : `${failure}: ${told}`,
-      untimedWords: end.status === INTERRUPTED ? 'stopped' : `${verb}: ${told}`,
+      // A program of the job may go on at a machine that the signal does not reach.
+      untimedWords: end.status === INTERRUPTED ? `stopped on ${host}` : `${verb}: ${told}`,
       revision:
         end.status === INTERRUPTED
           ? moveDespiteStop(lesson.trace, begun.command, end.index)

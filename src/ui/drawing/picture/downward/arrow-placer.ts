@@ -8,10 +8,10 @@ import { clamp } from '../../../../base/arithmetic.ts'
 import { groupBy } from '../../../../base/group-by.ts'
 import { NONE } from '../../../../simulation/trace/record.ts'
 import { endOf, failureWord } from '../sequence/arrows.ts'
-import { type Box, boxAround, type Point } from '../sketch.ts'
+import { along, type Box, boxAround, type Point } from '../sketch.ts'
 import { GUTTER, linesIn } from './columns.ts'
 import type { Label, Page } from './page.ts'
-import type { Arrow, Copy, Story } from './story.ts'
+import { type Arrow, type Copy, isCutAtOnce, type Story } from './story.ts'
 
 export interface PlacedRay extends Copy {
   /** From the sender to the arrow's end. */
@@ -32,6 +32,8 @@ const BAR_EDGE = 5
 const SIGN = 14
 /** The two bars of a message that is cut off are this long, with a margin. */
 const BARS = 20
+/** The room around the start of an arrow. */
+const START = 12
 /** Between two events of one lane. */
 const STEP = 11
 /** Late arrows that go down one gap at the same time take these places in it. */
@@ -51,6 +53,10 @@ const between = (x1: number, x2: number, y: number, height: number): Box => ({
   width: Math.abs(x2 - x1),
   height,
 })
+
+/** It has arrived, but its receiver does not take it at once. */
+export const waits = ({ arrival, fate }: Copy): boolean =>
+  !fate && !!(arrival.taken || arrival.staysOffLane)
 
 const heightOfEnd = ({ fate }: Copy): number => (fate === 'cut off' ? BARS : fate ? SIGN : STEP - 1)
 
@@ -112,6 +118,8 @@ export class ArrowPlacer {
     if (words.lines.length > 0)
       page.write({ ...words, kind: 'arrow', tone, box, anchor, item: arrow.items[0] })
     page.room.keep({ ...band, y: y + band.y }, arrow)
+    // A late arrow through this point would seem to be sent from here.
+    page.room.fill(boxAround([x, y], START, START))
     page.advance(y)
     page.reach(node, y)
     page.grow(y + band.y + band.height)
@@ -124,7 +132,7 @@ export class ArrowPlacer {
     const sending = this.sendings.get(arrow) as Sending
     const [x, top] = sending.start
     const side = Math.sign(x - page.columns.xOf(arrival.to))
-    const endX = this.endOf(copy, side)
+    const endX = this.endOf(copy, side, top)
     const usual = top + (sending.drops.get(copy) as number)
     const sign = boxAround([endX + (fate ? 0 : (side * SIGN) / 2), 0], SIGN, heightOfEnd(copy))
     const approach = between(endX, this.gapBefore(endX, side), -STEP / 2, STEP / 2)
@@ -132,7 +140,8 @@ export class ArrowPlacer {
     const isKeptBack = reachesLane && this.isKeptBack(copy)
     const least = Math.max(usual, this.earliestEnd(copy), isKeptBack ? page.now + STEP : 0)
     const y = page.room.firstFree(least, [sign, approach, ...(note ? [note.box] : [])], arrow)
-    const path = this.pathTo([endX, y], sending.start, usual, side)
+    const path = this.pathTo([endX, y], sending.start, usual, side, waits(copy) ? endX : undefined)
+    if (waits(copy)) this.tracks.set(endX, Number.POSITIVE_INFINITY)
     const [from = sending.start] = path.slice(-2)
     if (y > usual) page.room.keep(between(from[0], endX, from[1], y - from[1]), arrow)
     page.room.fill({ ...sign, y: y + sign.y })
@@ -167,6 +176,7 @@ export class ArrowPlacer {
     const y = page.room.firstFree(Math.max(top + 2 * STEP, page.endOf(to) + STEP), [way])
     page.room.fill({ ...way, y: y + way.y })
     page.reach(to, y)
+    this.tracks.set(x, y)
     ray.taking = [
       [x, top],
       [x, y - STEP / 2],
@@ -181,11 +191,19 @@ export class ArrowPlacer {
     return xOfBand(1) + pitch * (side > 0 ? Math.ceil(gaps) : Math.floor(gaps))
   }
 
-  private endOf({ item, arrival, fate }: Copy, side: number): number {
-    const { columns } = this.page
+  /** A place in a gap that no other arrow uses from `top` down. Two that shared one could not be told apart below it. */
+  private freeTrack(middle: number, top: number): number {
+    const places = TRACKS.map((each) => middle + each)
+    return places.find((each) => (this.tracks.get(each) ?? 0) < top) ?? middle
+  }
+
+  private endOf(copy: Copy, side: number, top: number): number {
+    const [{ columns }, { item, arrival, fate }] = [this.page, copy]
     const lane = columns.xOf(arrival.to)
-    if (!fate && (arrival.taken || arrival.staysOffLane)) return this.gapBefore(lane, side)
-    const x = endOf(this.story.moment, columns, item, arrival)
+    if (waits(copy)) return this.freeTrack(this.gapBefore(lane, side), top)
+    // It stops at the partition that it meets, even if that has healed by the record of its loss.
+    const isCut = fate === 'cut off' && isCutAtOnce(this.story.moment, copy)
+    const x = endOf(this.story.moment, columns, item, isCut ? { ...arrival, at: item.at } : arrival)
     const isOnLane = !fate && arrival.at !== NONE
     const clear = Math.max(side * (x - lane), BAR_EDGE + (isOnLane ? 0 : SIGN / 2))
     return lane + side * clear
@@ -213,18 +231,17 @@ export class ArrowPlacer {
     return { ...words, kind: 'arrow', tone, box, anchor: side > 0 ? 'start' : 'end' }
   }
 
-  /** `usual` is the y at which it would end if it were not late. */
-  private pathTo(end: Point, start: Point, usual: number, side: number): Point[] {
+  /** `usual` is the y at which it would end if it were not late. A message that waits has its track already. */
+  private pathTo(end: Point, start: Point, usual: number, side: number, own?: number): Point[] {
     const [[endX, y], [x, top]] = [end, start]
-    if (y <= usual || !this.page.room.isCrossed([start, end])) return [start, end]
+    const clearOfStart = along(start, end, START / Math.hypot(endX - x, y - top))
+    if (y <= usual || !this.page.room.isCrossed([clearOfStart, end])) return [start, end]
     const gap = this.gapBefore(endX + side * 2 * SIGN, side)
-    const middle = side * (x - gap) > 0 ? gap : this.gapBefore(endX, -side)
     const track =
-      TRACKS.map((each) => middle + each).find((each) => (this.tracks.get(each) ?? 0) < top) ??
-      middle
+      own ?? this.freeTrack(side * (x - gap) > 0 ? gap : this.gapBefore(endX, -side), top)
     const turn: Point = [track, top + (usual - top) * Math.min(1, (track - x) / (endX - x))]
     this.tracks.set(track, y)
-    if (!this.page.room.isCrossed([turn, end])) return [start, turn, end]
+    if (track === endX || !this.page.room.isCrossed([turn, end])) return [start, turn, end]
     return [start, turn, [track, Math.max(turn[1], y - STEP / 2)], end]
   }
 }

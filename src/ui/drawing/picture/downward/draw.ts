@@ -7,7 +7,7 @@ import { strokeOf } from '../sequence/arrows.ts'
 import { roleBefore } from '../sequence/roles.ts'
 import { along, boxAround, growBox, type Point, pathThrough, Sketch } from '../sketch.ts'
 import { inkOf, TONES } from '../tones.ts'
-import type { PlacedRay } from './arrow-placer.ts'
+import { type PlacedRay, waits } from './arrow-placer.ts'
 import { type Columns, LINE, linesIn, PADDING, TYPE } from './columns.ts'
 import type { ColumnLayout } from './layout.ts'
 import type { Label } from './page.ts'
@@ -41,7 +41,7 @@ export function drawLaneNames({ lanes, moment, until }: Story, columns: Columns)
 }
 
 function drawBackground(sketch: Sketch, lanes: readonly LessonNode[], layout: ColumnLayout): void {
-  const { columns, height, cuts, waits, rules, rounds } = layout
+  const { columns, height, cuts, rules, rounds } = layout
   const { pitch, width } = columns
   for (const { x, top, bottom = height } of cuts)
     sketch.rect(
@@ -49,7 +49,7 @@ function drawBackground(sketch: Sketch, lanes: readonly LessonNode[], layout: Co
       { fill: 'loss-tint' },
       0,
     )
-  for (const band of waits) sketch.rect(band, { fill: 'sunken' }, 0)
+  for (const band of layout.waits) sketch.rect(band, { fill: 'sunken' }, 0)
   for (const node of lanes) {
     const x = columns.xOf(node)
     sketch.line([x, 0], [x, height], { stroke: node.isTrack ? 'line' : 'line-strong' })
@@ -91,15 +91,10 @@ function curveThrough(points: readonly Point[]): string {
   return `M${parts.join('L')}`
 }
 
-function drawArrow(
-  sketch: Sketch,
-  { item }: PlacedRay,
-  path: readonly Point[],
-  dashed = item.dashed,
-): void {
+function drawArrow(sketch: Sketch, { item }: PlacedRay, path: readonly Point[]): void {
   const [from, to] = path.slice(-2) as [Point, Point]
   const neck = along(to, from, (HEAD + 1) / Math.hypot(to[0] - from[0], to[1] - from[1]))
-  const paint = { stroke: strokeOf(item), weight: WEIGHT, dashed }
+  const paint = { stroke: strokeOf(item), weight: WEIGHT, dashed: item.dashed }
   sketch.path(curveThrough([...path.slice(0, -1), neck]), paint)
   sketch.arrow(neck, to, item.tone, { weight: WEIGHT }, HEAD)
 }
@@ -108,17 +103,16 @@ function drawRay(sketch: Sketch, ray: PlacedRay, { xOf }: Columns): void {
   const { item, arrival, path, fate, taking } = ray
   const [start, second, end] = [path[0], path[1], path.at(-1)] as [Point, Point, Point]
   const stroke = strokeOf(item)
-  const waits = arrival.taken || arrival.staysOffLane
   const dot = (at: Point, size: number, fill = stroke): void =>
     sketch.rect(boxAround(at, size, size), { fill, stroke }, size / 2)
   dot(start, 4)
   for (const node of item.via ?? [])
     dot(along(start, second, (xOf(node) - start[0]) / (second[0] - start[0])), 9)
-  if (!fate && !waits && arrival.at !== NONE) return drawArrow(sketch, ray, path)
+  if (!fate && !waits(ray) && arrival.at !== NONE) return drawArrow(sketch, ray, path)
   sketch.path(curveThrough(path), { stroke, weight: WEIGHT, dashed: item.dashed })
-  if (taking) drawArrow(sketch, ray, taking, true)
+  if (taking) drawArrow(sketch, ray, taking)
   if (fate) drawFailure(sketch, end, fate, path.at(-2))
-  else dot(end, 7, waits ? 'surface' : stroke)
+  else dot(end, 7, waits(ray) ? 'surface' : stroke)
 }
 
 function drawLabel(sketch: Sketch, { kind, lines, tone, box, anchor }: Label): void {

@@ -43,6 +43,8 @@ export interface ColumnLayout {
 const GAP = 5
 /** A bar is at least this long, so that it can be told from a mark. */
 const SHORTEST_BAR = 5
+/** An event stands at least this much lower than one of an earlier instant. */
+const LATER = 10
 const END_MARGIN = 12
 
 class Placer {
@@ -56,6 +58,7 @@ class Placer {
   private readonly openBars = new Map<Item, Bar>()
   /** For each lane, the bar that has ended since its latest box. */
   private readonly endedBars = new Map<LessonNode, Bar>()
+  private latestNs: number | undefined
   private readonly story: Story
 
   constructor(story: Story) {
@@ -65,6 +68,7 @@ class Placer {
   }
 
   place(event: StoryEvent): void {
+    if (event.type === 'send' || event.type === 'box') this.stepDown(event.at)
     if (event.type === 'send') this.arrows.send(event.arrow)
     else if (event.type === 'arrive') this.arrows.arrive(event.arrow, event.copy)
     else if (event.type === 'take') this.arrows.take(event.copy)
@@ -77,13 +81,22 @@ class Placer {
     else (this.rounds.at(-1) as Stretch).bottom = this.page.closeOff(GAP).y + GAP
   }
 
+  /** Only the events of one instant share a row. A delivery that a pause delays by 30 ms must not stand level with the others. */
+  private stepDown(at: number): void {
+    const ns = this.story.moment.model.trace.time(Math.floor(at))
+    if (ns > (this.latestNs ?? ns)) this.page.advance(this.page.now + LATER)
+    this.latestNs = ns
+  }
+
   private placeBox({ node, text, tone, item }: EventOf<'box'>): void {
     const { page } = this
     const { pitch, xOf } = page.columns
     const words = linesIn(text, pitch - GUTTER - 2 * PADDING)
     const [width, height] = [words.width + 2 * PADDING, words.height + PADDING]
     const shape = { x: xOf(node) - width / 2, y: 0, width, height }
-    const least = Math.max(page.endOf(node) + GAP, page.now - height / 2)
+    // No arrow leads to a group's or a transaction's box, which may follow from an arrival on any lane.
+    const after = node.isTrack ? this.story.lanes.map((lane) => page.endOf(lane)) : []
+    const least = Math.max(page.endOf(node) + GAP, Math.max(page.now, ...after) - height / 2)
     const y = page.room.firstFree(least, [{ ...shape, y: -2, height: height + 2 }])
     const kind = item.type === 'span' ? 'bar' : 'mark'
     page.write({ ...words, kind, tone, box: { ...shape, y }, item })

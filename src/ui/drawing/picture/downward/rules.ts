@@ -19,13 +19,17 @@ export interface Rule {
   readonly cutOff?: readonly EntityId[]
 }
 
-/** The machines that a partition cuts off, or else the network that it divides. */
-function subjectOf(model: LessonModel, partition: Partition): string {
+/** The machines that a partition cuts off, apart from the `excepted`. If it cuts off none, it is the network that it divides. */
+function subjectOf(
+  model: LessonModel,
+  partition: Partition,
+  excepted: readonly EntityId[] = [],
+): string[] {
+  const hosts = cutOffBy(model, partition)
+  if (hosts.length === 0) return [`part of ${model.trace.localName(partition.network)}`]
   const nameOf = machineNamer(model.whole ?? model)
-  const names = cutOffBy(model, partition).map(({ name }) => nameOf(name))
-  return names.length > 0
-    ? joinWithAnd(names)
-    : `part of ${model.trace.localName(partition.network)}`
+  const names = hosts.flatMap(({ entity, name }) => (excepted.includes(entity) ? [] : nameOf(name)))
+  return names.length > 0 ? [joinWithAnd(names)] : []
 }
 
 /** To heal one machine, a scenario heals all and isolates the others again. So a rule compares before and after an instant. */
@@ -35,20 +39,22 @@ function partitionRules(model: LessonModel, first: RecordIndex, until: RecordInd
   const records = inView.flatMap(({ at, end }) => [at, end]).filter((at) => at < until)
   const openAt = (prefix: number): Partition[] =>
     inView.filter(({ at, end }) => at < prefix && prefix <= end)
-  const subjectsAt = (prefix: number): string[] => [
-    ...new Set(openAt(prefix).map((each) => subjectOf(model, each))),
-  ]
+  const hostsOf = (some: readonly Partition[]): EntityId[] =>
+    some.flatMap((each) => cutOffBy(model, each).map(({ entity }) => entity))
   return [...groupBy(records, (at) => trace.time(at)).values()].flatMap((own): Rule[] => {
-    const [at, next] = [Math.min(...own), Math.max(...own) + 1]
-    const [before, after] = [subjectsAt(at), subjectsAt(next)]
-    const healed = before.filter((each) => !after.includes(each))
-    const cut = after.filter((each) => !before.includes(each))
-    const text = [
-      ...healed.map((each) => `${each} reconnected`),
-      ...cut.map((each) => `${each} cut off`),
-    ].join('; ')
-    const cutOff = openAt(next).flatMap((each) => cutOffBy(model, each).map(({ entity }) => entity))
-    return text ? [{ at, text, tone: cut.length > 0 ? 'loss' : 'reply', cutOff }] : []
+    const at = Math.min(...own)
+    const [before, after] = [openAt(at), openAt(Math.max(...own) + 1)]
+    const ended = before.filter((each) => !after.includes(each))
+    const [freed, cutOff] = [hostsOf(ended), hostsOf(after)]
+    const isKept = (each: Partition): boolean =>
+      hostsOf([each]).length > 0 && hostsOf([each]).every((host) => freed.includes(host))
+    const begun = after.filter((each) => !before.includes(each) && !isKept(each))
+    const texts = [
+      ...ended.flatMap((each) => subjectOf(model, each, cutOff).map((who) => `${who} reconnected`)),
+      ...begun.flatMap((each) => subjectOf(model, each).map((who) => `${who} cut off`)),
+    ]
+    const text = [...new Set(texts)].join('; ')
+    return text ? [{ at, text, tone: begun.length > 0 ? 'loss' : 'reply', cutOff }] : []
   })
 }
 

@@ -1,6 +1,6 @@
 /** All that a downward figure draws, in the order of its records and without geometry. */
 
-import { type Fate, fateOf } from '../../../../analysis/lesson/cable.ts'
+import { type Fate, fateOf, partitionsAt, sideOf } from '../../../../analysis/lesson/cable.ts'
 import type { Tone } from '../../../../analysis/lesson/figure.ts'
 import type { FigurePlan } from '../../../../analysis/lesson/figure-plan.ts'
 import type { Item, LessonModel, LessonNode } from '../../../../analysis/lesson/model.ts'
@@ -104,15 +104,24 @@ function copiesOf(item: Item, { moment, until }: Frame): Copy[] {
     })
 }
 
-function arrowEvents(arrow: Arrow, { rules }: Frame): StoryEvent[] {
+/** Whether a partition separates its sender from its receiver already when it is sent. */
+export function isCutAtOnce({ model }: Moment, { item, arrival }: Copy): boolean {
+  const partitions = partitionsAt(model, item.at)
+  return sideOf(partitions, item.node) !== sideOf(partitions, arrival.to)
+}
+
+function laterCut(copy: Copy, { moment, rules }: Frame): Rule | undefined {
+  if (copy.fate !== 'cut off' || isCutAtOnce(moment, copy)) return undefined
+  return rules.findLast(({ at, cutOff }) => cutOff && copy.item.at < at && at <= copy.arrival.at)
+}
+
+function arrowEvents(arrow: Arrow, frame: Frame): StoryEvent[] {
   const start = arrow.items[0].at + ORDER.item
   const ofCopy = (copy: Copy): StoryEvent[] => {
     const { at, taken } = copy.arrival
-    const passed = rules.filter((rule) => at !== NONE && copy.item.at < rule.at && rule.at <= at)
-    // A copy that stops on its way ends at once, unless that would put it above the partition that stops it.
-    const place = copy.reachesLane
-      ? Math.max(at, copy.item.at + ORDER.ownEnd)
-      : Math.max(start, ...passed.flatMap((rule) => (rule.cutOff ? rule.at : [])))
+    // A copy that stops on its way ends at once, unless the partition that stops it begins later.
+    const cut = laterCut(copy, frame)
+    const place = copy.reachesLane ? Math.max(at, copy.item.at + ORDER.ownEnd) : (cut?.at ?? start)
     const arrives = { type: 'arrive', at: place, arrow, copy } as const
     return taken ? [arrives, { type: 'take', at: Math.max(place, taken), arrow, copy }] : [arrives]
   }
@@ -175,8 +184,11 @@ export function storyOf(moment: Moment, plan: FigurePlan): Story {
   const items = withFolds(model, plan, begun)
   const rules = rulesOf(moment, model.trace.firstAt(plan.fromNs))
   const frame = { moment, plan, until, rules }
+  // A phase such as “blocked: C is down” follows from the crash with which it begins.
+  const powers = new Set(model.outages.flatMap(({ at, end }) => [at, end]))
+  const placeOf = ({ at }: Rule): number => at + (powers.has(at) ? ORDER.ownEnd : ORDER.rule)
   const events = [
-    ...rules.map((rule): StoryEvent => ({ ...rule, type: 'rule', at: rule.at + ORDER.rule })),
+    ...rules.map((rule): StoryEvent => ({ ...rule, type: 'rule', at: placeOf(rule) })),
     ...roundEvents(items),
     ...itemEvents(items, frame),
     ...waitEvents(items, frame),

@@ -8,6 +8,7 @@ import { forcedTimeouts } from '../../../../analysis/lesson/forced-timeouts.ts'
 import { withLateLabels } from '../../../../analysis/lesson/late-copies.ts'
 import type { Item, LessonModel } from '../../../../analysis/lesson/model.ts'
 import { withNamedReceiver } from '../../../../analysis/lesson/named-receivers.ts'
+import { undrawnPauses } from '../../../../analysis/lesson/pauses.ts'
 import { indexesOf } from '../../../../analysis/lesson/records.ts'
 import { foldRepeats } from '../../../../analysis/lesson/repeats.ts'
 import { byRecord, Intervals } from '../../../../analysis/lesson/sorted.ts'
@@ -44,6 +45,7 @@ export const plannedModel = cached((plan: FigurePlan) =>
       ...itemsInView(model, plan)
         .map((item) => withNamedReceiver(model, plan, withDiscards(model.trace, item)))
         .map((item) => withLateLabels(model.trace, plan, item)),
+      ...undrawnPauses(model).filter(({ end }) => end > model.trace.firstAt(plan.fromNs)),
       ...failedOperations(model).filter(isInView),
       ...marks,
     ].sort(byRecord)

@@ -104,3 +104,50 @@ test('the whole system has its values, its groups and its transactions', async (
     expect.arrayContaining(['savings = 90', 'hello', 'P1, P2, P3', 'T0 · committed']),
   )
 })
+
+test('healing one machine of a side names that one alone, and each copy stops at the partition that it meets', async () => {
+  const lines = 'isolate S4 S5\nS4 elect\nwait 1 ms\nheal S4\nwait 20 ms'
+  const { wordsOf, rays, rules, columns } = await layoutOf(`system raft-election\n${lines}`)
+  expect(wordsOf('rule')).toEqual(['S4 and S5 cut off', 'S4 reconnected'])
+  const stopped = rays.filter(({ fate }) => fate === 'cut off')
+  const places = stopped.map(({ arrival, item, path }) => {
+    const [x, y] = path.at(-1)
+    expect(Math.abs(x - columns.xOf(item.node))).toBeLessThan(columns.pitch / 2)
+    return `${arrival.to.name} ${y < rules[1].y ? 'before' : 'after'} the heal`
+  })
+  expect(places).toContain('S5 after the heal')
+  expect(places.filter((each) => each.includes('after'))).toHaveLength(1)
+})
+
+test('a pause has a bar in both directions, and what it delays stands lower', async () => {
+  const text = 'system ordered-multicast\npause R5 for 30 ms\nmeanwhile R3 send\nwait 50 ms'
+  const { sketches } = await savedFigure(text)
+  expect(sketches.flatMap(({ shapes }) => shapes.map((shape) => shape.text))).toContain('paused')
+  const { labels, bars } = await layoutOf(text)
+  expect(bars.map(({ item }) => `${item.node.name} ${item.label}`)).toEqual(['R5 paused'])
+  const [early, late] = ['R2', 'R5'].map(
+    (name) => labels.findLast(({ kind, item }) => kind === 'mark' && item.node.name === name).box.y,
+  )
+  expect(late).toBeGreaterThan(early)
+})
+
+test('a message that waits shares its way with no other', async () => {
+  const lines =
+    'W1 begin\nW1 echo 90 > savings\nW1 commit\nhold COMMIT to F2\ncrash F1\nW2 cat savings\nrelease COMMIT'
+  const { rays } = await layoutOf(`system whole-system\n${lines}`)
+  const waiting = rays.find(({ taking }) => taking)
+  const [x, y] = waiting.path.at(-1)
+  const passing = rays.filter(
+    (ray) =>
+      ray !== waiting &&
+      ray.path.some((point) => point[0] === x) &&
+      ray.path.at(-1)[1] > y &&
+      ray.path[0][1] < y,
+  )
+  expect(passing).toEqual([])
+})
+
+test('a job whose signal may not reach its program is said to stop only on its workstation', async () => {
+  const lines = 'W1 primes 200000 @ P2 &\nwait 300 ms\nisolate P2\nW1 kill %1'
+  expect((await drawn(`system whole-system\n${lines}`)).out).toContain('&amp;” is stopped on W1.')
+})
