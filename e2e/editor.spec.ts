@@ -111,7 +111,9 @@ test('the preview has room for all the buttons beside its tabs', async ({ app, p
   await tabs.getByRole('button', { name: 'Timeline' }).click()
   await expect(tabs.getByRole('button', { name: 'Fit run' })).toBeAttached()
   await page.setViewportSize({ width: 1100, height: 800 })
-  await expect(tabs.getByRole('button', { name: 'Hide the machines' })).toBeVisible()
+  // Some buttons come only with the run, and the row is not at its widest before that.
+  for (const name of ['Wire', 'To scale', 'Hide the machines'])
+    await expect(tabs.getByRole('button', { name })).toBeVisible()
   expect(await tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0)
 })
 
