@@ -72,6 +72,15 @@ test('a given name wins over a keyword', () => {
   expect(steps.map(({ act }) => act.machine)).toEqual(['wait', 'set'])
 })
 
+test('a machine named “time” keeps its lines, and a direction can still be chosen', () => {
+  const { steps, time, problems } = parseText(
+    'set names=W1:time\ntime ls\ntime down # why\ntime ps',
+  )
+  expect(problems).toEqual([])
+  expect(steps.map(({ act }) => act.machine)).toEqual(['time', 'time'])
+  expect(time.text).toBe('down')
+})
+
 test('values may have commas and spaces between them', () => {
   expect(assignmentsIn('pool = 4, names=W1:a, W2:b; x=“on”')).toEqual([
     'pool=4',

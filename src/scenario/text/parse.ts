@@ -115,7 +115,9 @@ function readStatement(reader: LineReader, context: Context): Statement | string
   const heading = HEADINGS.find((each) => each === word)
   const keyword = heading ?? (word === 'caption' || word === 'hide' ? word : undefined)
   const isValues = word === 'set' || word === 'compare'
-  const canBeHeading = heading && !context.headings[heading] && (!isValues || rest.includes('='))
+  const hasItsForm =
+    word === 'time' ? directionOf(rest.split(/\s+/)[1]) : !isValues || rest.includes('=')
+  const canBeHeading = heading && !context.headings[heading] && hasItsForm
   if (!keyword || (context.names.includes(word) && !canBeHeading)) return readStep(reader, context)
   takeComment(reader, false)
   reader.takeWord('keyword')
